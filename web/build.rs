@@ -1,4 +1,5 @@
-//! Generates the tables of texts, and lists the files of the gate's page, so that the program contains each file in `assets/gate/`.
+//! Generates the tables of texts, and lists the files of the gate's page, so that the program contains each file in
+//! `assets/gate/`.
 
 use std::fmt::Write as _;
 use std::path::Path;

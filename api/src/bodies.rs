@@ -1,5 +1,5 @@
-//! Admission of request bodies (ADR 0126). Before a body is read, its sender's right is checked, and its memory is taken from the
-//! node's budget. The guard does this for routes, and pages do it for their forms.
+//! Admission of request bodies (ADR 0126). Before a body is read, its sender's right is checked, and its memory is
+//! taken from the node's budget. The guard does this for routes, and pages do it for their forms.
 
 use std::time::Duration;
 
@@ -27,11 +27,13 @@ const UNCOUNTED_BYTES_MAX: usize = 8 << 10;
 /// How long a body waits for memory. The shipped proxies wait 20 s for an answer.
 const BODY_WAIT_MAX: Duration = Duration::from_secs(15);
 
-/// Marks a request that a page sends, within the process or through a front. Its body is in memory, and was counted with the page's form.
+/// Marks a request that a page sends, within the process or through a front. Its body is in memory, and was counted
+/// with the page's form.
 #[derive(Clone, Copy)]
 pub struct FromPage;
 
-/// Marks a request from a front. It does not wait for memory, because its unread body would hold up all requests of that front.
+/// Marks a request from a front. It does not wait for memory, because its unread body would hold up all requests of
+/// that front.
 #[derive(Clone, Copy)]
 pub struct FromFront;
 
@@ -93,8 +95,9 @@ pub(crate) fn is_uncounted(request: &Request) -> bool {
 }
 
 impl AppState {
-    /// Returns when the request's body may be read. The permit has to last until the request is answered. `event_id` is the event in
-    /// the path, if the rule's right needs one. A body above the rule's size gets no memory, because reading it fails at once.
+    /// Returns when the request's body may be read. The permit has to last until the request is answered. `event_id` is
+    /// the event in the path, if the rule's right needs one. A body above the rule's size gets no memory, because
+    /// reading it fails at once.
     ///
     /// # Errors
     /// The sender lacks the right, or `OVERLOADED` if their share of the budget stays in use.

@@ -1,7 +1,7 @@
 //! The requests that a restored shop answers before it is resumed (ADR 0010).
 //!
-//! It may be a copy beside the real shop, and it may lack orders. So it changes nothing but what is listed here, and shows buyers none
-//! of their own records.
+//! It may be a copy beside the real shop, and it may lack orders. So it changes nothing but what is listed here, and
+//! shows buyers none of their own records.
 
 use api_types::problem::{Code, Problem};
 use base::identity::{Caller, Role};

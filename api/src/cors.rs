@@ -37,8 +37,8 @@ pub(crate) fn layer(origins: &[HeaderValue]) -> Option<CorsLayer> {
     let layer = CorsLayer::new()
         .allow_origin(origins.to_vec())
         .allow_methods([Method::GET, Method::POST, Method::PATCH, Method::DELETE])
-        // Whatever the page wants to send. A list would refuse the requests of pages whose tools add headers of their own, and
-        // protect nothing: other programs send any header.
+        // Whatever the page wants to send. A list would refuse the requests of pages whose tools add headers of their
+        // own, and protect nothing: other programs send any header.
         .allow_headers(AllowHeaders::mirror_request())
         // `testing/test-server/src/server.rs` finds headers that are missing here.
         .expose_headers([

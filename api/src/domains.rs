@@ -1,7 +1,7 @@
 //! The API at a house's domain (ADR 0141). Each route's row has a [`DomainRule`].
 //!
-//! A token of a house's session is accepted only together with that house's `Host` ([`AppState::caller`]), so these rules also limit
-//! what such a token can do anywhere.
+//! A token of a house's session is accepted only together with that house's `Host` ([`AppState::caller`]), so these
+//! rules also limit what such a token can do anywhere.
 
 use api_types::problem::{Code, Problem};
 use axum::extract::Request;
@@ -30,15 +30,16 @@ pub enum DomainRule {
     Ticket,
     /// The guard checks the house of the queue token's event.
     QueueToken,
-    /// The handler or service checks the ids in the query or the body, leaves other houses out of a list, or binds a code or a session to
-    /// the house.
+    /// The handler or service checks the ids in the query or the body, leaves other houses out of a list, or binds a
+    /// code or a session to the house.
     Service,
     /// The route needs no check: it serves a public file that is named by its hash, or is about the node.
     Shared,
 }
 
 impl DomainRule {
-    /// Whether the guard checks the id that `path` has. A route of an event, an order or a ticket cannot leave that to its service.
+    /// Whether the guard checks the id that `path` has. A route of an event, an order or a ticket cannot leave that to
+    /// its service.
     pub(crate) const fn fits(self, path: &str) -> bool {
         let is_event = starts_with(path, "/api/v1/events/{id}");
         let is_order = starts_with(path, "/api/v1/orders/{id}");
@@ -52,7 +53,8 @@ impl DomainRule {
         }
     }
 
-    /// The id or token that the guard checks, as it was sent. An id with escapes counts as unknown, so the handler cannot read another one.
+    /// The id or token that the guard checks, as it was sent. An id with escapes counts as unknown, so the handler
+    /// cannot read another one.
     pub(crate) fn id_in(self, request: &Request) -> Result<String, Problem> {
         let id = match self {
             Self::QueueToken => Some(bearer(request.headers())?),

@@ -1,12 +1,13 @@
-//! The routes on a front node (ADR 0100). It answers those of [`crate::sale`] from its views, keeps the public answers of a few
-//! that many visitors call, and forwards all others.
+//! The routes on a front node (ADR 0100). It answers those of [`crate::sale`] from its views, keeps the public answers
+//! of a few that many visitors call, and forwards all others.
 //!
 //! ```text
 //! request ─► of a buyer, for a sale's route? ── no ───────────────────────────────────► core node
 //!               └─ yes ─► guard ─► handler ─► needs a replica, or an event without a view? ─┘
 //! ```
 //!
-//! A handler reports `NO_REPLICA` or `EVENT_UNKNOWN` before it has changed anything, or after a change that can be repeated.
+//! A handler reports `NO_REPLICA` or `EVENT_UNKNOWN` before it has changed anything, or after a change that can be
+//! repeated.
 
 use std::sync::Arc;
 

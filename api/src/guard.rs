@@ -1,5 +1,5 @@
-//! The middleware around every route: request id, load shedding, access check, admission of the body, error documents, panics,
-//! metrics, tracing.
+//! The middleware around every route: request id, load shedding, access check, admission of the body, error documents,
+//! panics, metrics, tracing.
 //!
 //! Under overload, requests are refused in a fixed order (P9): browsing first, then polling, joining and
 //! reserving. Payments and refunds are never shed. Webhooks have a limit of their own, because they are sent without
@@ -121,8 +121,8 @@ impl Guard {
         }
     }
 
-    /// Checks a request, lets `endpoint` answer it, and completes the response. `buyer`: the sender, if the request's token has been
-    /// verified already.
+    /// Checks a request, lets `endpoint` answer it, and completes the response. `buyer`: the sender, if the request's
+    /// token has been verified already.
     pub(crate) async fn answer(
         &self,
         mut request: Request,

@@ -1,7 +1,9 @@
-//! The middleware that binds an `Idempotency-Key` to its first request, and refuses another request with the same key (ADR 0085).
+//! The middleware that binds an `Idempotency-Key` to its first request, and refuses another request with the same key
+//! (ADR 0085).
 //!
-//! A key belongs to one caller and one path. It is bound in the catalogue before the handler runs, so all nodes agree, and released
-//! if the handler refuses the request, so that the corrected request can use it. Responses are not stored: handlers repeat safely.
+//! A key belongs to one caller and one path. It is bound in the catalogue before the handler runs, so all nodes agree,
+//! and released if the handler refuses the request, so that the corrected request can use it. Responses are not stored:
+//! handlers repeat safely.
 
 use api_types::problem::Problem;
 use axum::body::Body;

@@ -1,7 +1,7 @@
 //! The public HTTP API: routes, authentication, load shedding, OpenAPI.
 //!
-//! Handlers extract, authorize and render. Workflows and rules are in the crates of `app/services/`, and requests and answers in
-//! `api-types`.
+//! Handlers extract, authorize and render. Workflows and rules are in the crates of `app/services/`, and requests and
+//! answers in `api-types`.
 //!
 //! | module | contents |
 //! |---|---|

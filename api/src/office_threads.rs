@@ -1,7 +1,8 @@
 //! The threads for the pages of the back office, and for the requests of members, keys and scanners.
 //!
-//! Their work grows with a hall, an event's orders or a typed text. It runs here by default, so no handler can delay a buyer. Work
-//! that scans a whole event also takes a turn in one of [`base::pools`], so that it does not delay other houses.
+//! Their work grows with a hall, an event's orders or a typed text. It runs here by default, so no handler can delay a
+//! buyer. Work that scans a whole event also takes a turn in one of [`base::pools`], so that it does not delay other
+//! houses.
 
 use std::future::poll_fn;
 use std::sync::{Arc, OnceLock};
@@ -25,7 +26,8 @@ impl OfficeThreads {
         assert!(is_first, "a node opens its listeners once");
     }
 
-    /// Runs the inner layers of a request on these threads. Dropping the future cancels them, and their panic continues in the caller.
+    /// Runs the inner layers of a request on these threads. Dropping the future cancels them, and their panic continues
+    /// in the caller.
     pub async fn answer(&self, request: Request, next: Next) -> Response {
         let mut answer = next.run(request).boxed();
         let Some(office) = self.0.get() else {
@@ -33,7 +35,8 @@ impl OfficeThreads {
         };
         let listener = Handle::current();
         let answer = poll_fn(move |cx| {
-            // A request can open a connection or start a task that buyers use too. These have to stay on the listener's threads.
+            // A request can open a connection or start a task that buyers use too. These have to stay on the listener's
+            // threads.
             let _entered = listener.enter();
             answer.poll_unpin(cx)
         });

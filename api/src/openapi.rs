@@ -1,7 +1,7 @@
 //! The OpenAPI document of this node, and the page that shows it.
 //!
-//! The program embeds `api/openapi.json`, which a test of `api-types` generates from the route table. A node adds its version
-//! and languages, and removes the routes that it does not serve.
+//! The program embeds `api/openapi.json`, which a test of `api-types` generates from the route table. A node adds its
+//! version and languages, and removes the routes that it does not serve.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, LazyLock};

@@ -1,8 +1,9 @@
 //! Cache of responses that are the same for all clients, such as pictures (ADR 0100).
 //!
-//! Invariants: a stored response depends only on its key, because its request has lost all cookies, tokens and preferences. One request
-//! at a time fetches a key. A body counts towards the memory until its last client has received it, and
-//! equal large bodies count once, so that clients who do not read cannot fill the memory with copies of one picture.
+//! Invariants: a stored response depends only on its key, because its request has lost all cookies, tokens and
+//! preferences. One request at a time fetches a key. A body counts towards the memory until its last client has
+//! received it, and equal large bodies count once, so that clients who do not read cannot fill the memory with copies
+//! of one picture.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
@@ -90,11 +91,12 @@ impl Default for PublicCache {
 }
 
 impl PublicCache {
-    /// The stored response to a GET or HEAD, or else that of `fetch`, which is stored if it has the status 200 and is `public`.
-    /// Only for routes that ignore who asks, and in which language.
+    /// The stored response to a GET or HEAD, or else that of `fetch`, which is stored if it has the status 200 and is
+    /// `public`. Only for routes that ignore who asks, and in which language.
     ///
     /// # Errors
-    /// Those of `fetch`; `OVERLOADED` if other requests for the same key take too long; `NOT_READY` if the body breaks off.
+    /// Those of `fetch`; `OVERLOADED` if other requests for the same key take too long; `NOT_READY` if the body breaks
+    /// off.
     pub async fn get<F: Future<Output = Result<Response, Problem>>>(
         &self,
         request: Request,

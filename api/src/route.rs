@@ -30,7 +30,8 @@ pub struct Route {
     pub path: &'static str,
     pub class: LoadClass,
     pub access: Access,
-    /// The manual's text about the right that a member of a house needs; the service enforces it. Empty if organizers have no access.
+    /// The manual's text about the right that a member of a house needs; the service enforces it. Empty if organizers
+    /// have no access.
     pub member_right: &'static str,
     pub scope: EventScope,
     pub domain: DomainRule,
@@ -46,9 +47,11 @@ pub struct Route {
 /// How a route recognizes a repeated `Idempotency-Key` (ADR 0085).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyRule {
-    /// [`crate::idempotency::run`] binds the key to its first request. For a `POST` with which a signed-in caller changes something.
+    /// [`crate::idempotency::run`] binds the key to its first request. For a `POST` with which a signed-in caller
+    /// changes something.
     Bound,
-    /// The route's own log entries recognize a repetition. For a running sale and the doors, which must not wait for the system group.
+    /// The route's own log entries recognize a repetition. For a running sale and the doors, which must not wait for
+    /// the system group.
     Ledger,
     /// For all other routes.
     Unbound,

@@ -48,7 +48,8 @@ pub fn router(state: AppState) -> Router {
     cors::allow(router, &state.config.allowed_origins)
 }
 
-/// For connections and requests above a limit of the listener: answers health probes, and everything else with `refusal`.
+/// For connections and requests above a limit of the listener: answers health probes, and everything else with
+/// `refusal`.
 pub fn refusing_router(state: AppState, refusal: Problem) -> Router {
     let router = guarded(&state, probes());
     let guard = Arc::new(Guard::public(&state, "refused", LoadClass::Probe));

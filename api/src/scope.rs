@@ -1,7 +1,8 @@
 //! The state in which a request runs: the live one, or that of the archived event that it names (ADR 0094).
 //!
-//! The guard finds it after the access check, and handlers get it as their first argument. So handlers and services do not distinguish live and
-//! archived events. Routes about several events, such as lists and reports, open archives themselves.
+//! The guard finds it after the access check, and handlers get it as their first argument. So handlers and services do
+//! not distinguish live and archived events. Routes about several events, such as lists and reports, open archives
+//! themselves.
 
 use std::convert::Infallible;
 
@@ -22,7 +23,8 @@ use crate::auth::bearer;
 use crate::endpoint::Endpoint;
 use crate::{AppState, extract};
 
-/// Extracts the state of a request. The handlers of the sale use it instead of axum's `State`, which is always the live one.
+/// Extracts the state of a request. The handlers of the sale use it instead of axum's `State`, which is always the live
+/// one.
 pub struct State<S>(pub S);
 
 impl State<AppState> {
@@ -40,8 +42,8 @@ impl FromRequestParts<AppState> for State<AppState> {
     }
 }
 
-/// Where the requests of a route name their event: the property `scope` of its row. A test of `api-types` compares it with the route's
-/// path and types.
+/// Where the requests of a route name their event: the property `scope` of its row. A test of `api-types` compares it
+/// with the route's path and types.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventScope {
     /// `{id}` in the path is the id of an event.
@@ -58,7 +60,8 @@ pub enum EventScope {
     QueueToken,
     /// Requests name no event, order or ticket.
     NoEvent,
-    /// Requests name an event, but run in the live state: the service refuses an archived event, or opens its archive itself.
+    /// Requests name an event, but run in the live state: the service refuses an archived event, or opens its archive
+    /// itself.
     Live,
 }
 
@@ -109,7 +112,8 @@ impl Scope {
     /// Runs a request, with the state of its event if that is archived.
     ///
     /// # Errors
-    /// `NOT_READY` if the event has left the live state while the request read it, because the answer may lack its orders.
+    /// `NOT_READY` if the event has left the live state while the request read it, because the answer may lack its
+    /// orders.
     pub(crate) async fn run(
         self,
         state: &AppState,

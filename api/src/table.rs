@@ -1,5 +1,5 @@
-//! The server's expansion of the route table (`app/api-types/src/routes/`): a [`Route`] for each row, with a handler that extracts the row's
-//! arguments and calls its function.
+//! The server's expansion of the route table (`app/api-types/src/routes/`): a [`Route`] for each row, with a handler
+//! that extracts the row's arguments and calls its function.
 
 use crate::route::Route;
 
@@ -77,7 +77,8 @@ macro_rules! respond {
     };
 }
 
-/// The [`Handler`](crate::route::Handler) of a row. The compiler warns of a parameter, query or body that is no argument.
+/// The [`Handler`](crate::route::Handler) of a row. The compiler warns of a parameter, query or body that is no
+/// argument.
 macro_rules! handler {
     (sale, $function:path, $($documented:tt)+) => {
         Handler::Sale(|method| axum::routing::on(method, $function))

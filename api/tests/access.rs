@@ -149,15 +149,16 @@ fn list_of_routes() -> String {
 
 const LIST: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/routes.txt");
 
-/// Writes the list again after a route was added or changed on purpose: `cargo xtask check api renew_the_list -- --run-ignored=only`.
+/// Writes the list again after a route was added or changed on purpose:
+/// `cargo xtask check api renew_the_list -- --run-ignored=only`.
 #[test]
 #[ignore = "it changes a file of the project"]
 fn renew_the_list_of_routes() {
     std::fs::write(LIST, list_of_routes()).expect("the project can be written to");
 }
 
-/// The names of routes are metric labels, which dashboards and alerts refer to. They must not change by accident, nor must the
-/// rules.
+/// The names of routes are metric labels, which dashboards and alerts refer to. They must not change by accident, nor
+/// must the rules.
 #[tokio::test]
 async fn routes_keep_their_names_paths_and_access_rules_and_are_documented() {
     let listed = std::fs::read_to_string(LIST).expect("the project can be read");

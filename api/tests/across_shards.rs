@@ -1,4 +1,5 @@
-//! Goal: at an event on several shards most orders are local, and limits and changes of tickets are as exact as in one shard.
+//! Goal: at an event on several shards most orders are local, and limits and changes of tickets are as exact as in one
+//! shard.
 //! Method: three equal sections in three shards.
 
 use std::collections::BTreeSet;

@@ -1,5 +1,5 @@
-//! Goal: a ticket has one holder and one valid code at any time, whoever gives it to whom, on whatever seat, and money goes back where
-//! it came from.
+//! Goal: a ticket has one holder and one valid code at any time, whoever gives it to whom, on whatever seat, and money
+//! goes back where it came from.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
-//! Goal: organizers get a name and their answers for each ticket, nobody loses seats over it, and the data ends with the person.
+//! Goal: organizers get a name and their answers for each ticket, nobody loses seats over it, and the data ends with
+//! the person.
 
 use serde_json::{Value, json};
 use test_server::TestServer;

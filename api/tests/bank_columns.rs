@@ -1,4 +1,5 @@
-//! Goal: a table is booked only when its columns are certain or confirmed, and its lines stay known whatever the mapping becomes.
+//! Goal: a table is booked only when its columns are certain or confirmed, and its lines stay known whatever the
+//! mapping becomes.
 
 use std::time::Duration;
 

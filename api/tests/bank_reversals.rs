@@ -1,4 +1,5 @@
-//! Goal: money that has left the bank account is in the journal of its orders exactly once, and never goes to the buyer again.
+//! Goal: money that has left the bank account is in the journal of its orders exactly once, and never goes to the buyer
+//! again.
 
 use std::sync::atomic::Ordering;
 
@@ -550,7 +551,8 @@ async fn a_reversal_withdraws_the_credit_of_its_payment_which_is_owed_when_it_is
     );
 }
 
-/// Release 0.5 recorded a debit only in the bank's side of the order. After a clerk has dismissed its entry, nothing else shows it.
+/// Release 0.5 recorded a debit only in the bank's side of the order. After a clerk has dismissed its entry, nothing
+/// else shows it.
 #[tokio::test]
 async fn a_debit_of_release_0_5_keeps_its_order_out_of_payout_files() {
     let office = Office::open().await;

@@ -20,7 +20,8 @@ impl Office {
         self.server.backend.copy().0
     }
 
-    /// Repairs all shards from `copy`, and returns the findings about bank records. A second comparison must change nothing.
+    /// Repairs all shards from `copy`, and returns the findings about bank records. A second comparison must change
+    /// nothing.
     async fn repair_from(&self, copy: &[Ledger]) -> Vec<String> {
         self.server.repair_from(copy).await;
         let comparison = Comparison(self.server.context.clone());

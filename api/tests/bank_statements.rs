@@ -1,5 +1,5 @@
-//! Goal: each transaction of a bank statement is booked or listed exactly once, however often and in whichever form it is imported,
-//! and each refund is in one payout file.
+//! Goal: each transaction of a bank statement is booked or listed exactly once, however often and in whichever form it
+//! is imported, and each refund is in one payout file.
 
 use std::sync::atomic::Ordering;
 

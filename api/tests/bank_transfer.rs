@@ -1,4 +1,5 @@
-//! Goal: a buyer pays by bank transfer within the event's terms, and the order ends correctly whatever happens before the money arrives.
+//! Goal: a buyer pays by bank transfer within the event's terms, and the order ends correctly whatever happens before
+//! the money arrives.
 
 use back_office::office::ReminderMails;
 use bank::Reference;

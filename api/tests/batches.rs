@@ -1,5 +1,5 @@
-//! Goal: publishing, series, guest lists and reseating do each item once however often they are sent, report every item, and change
-//! nothing if the request is invalid or not allowed.
+//! Goal: publishing, series, guest lists and reseating do each item once however often they are sent, report every
+//! item, and change nothing if the request is invalid or not allowed.
 
 use std::sync::atomic::Ordering;
 

@@ -1,4 +1,5 @@
-//! Goal: whoever asks for the best seats gets them, whichever shard they belong to, and a repeated request gets the same ones.
+//! Goal: whoever asks for the best seats gets them, whichever shard they belong to, and a repeated request gets the
+//! same ones.
 //! Method: an event whose sections with the same price belong to three shards.
 
 use axum::body::Body;

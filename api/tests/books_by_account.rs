@@ -1,8 +1,8 @@
-//! Goal: the feed, the record, lists, histories and statements tell payment accounts apart and state the provider's own ids, also
-//! after the event is archived.
+//! Goal: the feed, the record, lists, histories and statements tell payment accounts apart and state the provider's own
+//! ids, also after the event is archived.
 //!
-//! Method: one order is paid at the default account in January. In February, another is declined there, paid at `eu`, and refunded
-//! in part.
+//! Method: one order is paid at the default account in January. In February, another is declined there, paid at `eu`,
+//! and refunded in part.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
-//! Goal: somebody at the counter or on the telephone gets seats whatever the online sale does, and the money in the tills is known.
+//! Goal: somebody at the counter or on the telephone gets seats whatever the online sale does, and the money in the
+//! tills is known.
 
 use std::time::Duration;
 

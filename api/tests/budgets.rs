@@ -1,4 +1,5 @@
-//! Goal: promo codes cannot be guessed, and only paying and the public document of a queue are exempt from the budgets of requests.
+//! Goal: promo codes cannot be guessed, and only paying and the public document of a queue are exempt from the budgets
+//! of requests.
 
 use api::clients::Peer;
 use axum::body::Body;

@@ -1,7 +1,7 @@
 //! Goal: the entry in the buyer's calendar says where to go and where to sit, and follows the event.
 //!
-//! Method: the file of an order is fetched before and after the organizer's changes. `libs/ticket-files/tests/calendar.rs` lets
-//! calendar libraries read such files.
+//! Method: the file of an order is fetched before and after the organizer's changes.
+//! `libs/ticket-files/tests/calendar.rs` lets calendar libraries read such files.
 
 use crate::after_sale::event;
 use crate::box_office::ORDERS;

@@ -1,4 +1,5 @@
-//! Goal: when an event is cancelled, customers with a reservation get one email, and the box office still knows who they were.
+//! Goal: when an event is cancelled, customers with a reservation get one email, and the box office still knows who
+//! they were.
 
 use back_office::office::cancelled::record_cancelled_reservation;
 use catalogue::text;

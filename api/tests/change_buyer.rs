@@ -1,5 +1,5 @@
-//! Goal: another account takes over a held order with everything that its buyer has chosen, and gains nothing by that which it could
-//! not have had alone.
+//! Goal: another account takes over a held order with everything that its buyer has chosen, and gains nothing by that
+//! which it could not have had alone.
 
 use serde_json::{Value, json};
 use test_server::{Placement, TestServer, in_both_placements};

@@ -1,7 +1,7 @@
 //! Goal: people who change their mind have one order, and never lose their seats because others are gone.
 //!
-//! Method: reservations that replace earlier ones, within the person's limit and beyond it, in one shard and in several. Also the
-//! rule that no single seat is left, which the choice follows at some events.
+//! Method: reservations that replace earlier ones, within the person's limit and beyond it, in one shard and in
+//! several. Also the rule that no single seat is left, which the choice follows at some events.
 
 use catalogue::{EventRecord, text};
 use ledger::ShardId;
@@ -49,8 +49,9 @@ fn home(order: &str) -> ShardId {
     text::parse_order(order).expect("an id").home()
 }
 
-/// Sections A and B have six seats each, in two shards, and a person may have five. Ben buys B-1-1, and then takes over Ann's order
-/// of A-1-3 and A-1-4. That order stays in Ann's home, so its replacement takes two commands. Returns the event and the order's id.
+/// Sections A and B have six seats each, in two shards, and a person may have five. Ben buys B-1-1, and then takes over
+/// Ann's order of A-1-3 and A-1-4. That order stays in Ann's home, so its replacement takes two commands. Returns the
+/// event and the order's id.
 async fn order_in_another_home(server: &TestServer, ben: &str, window_s: u32) -> (String, String) {
     let section = |name: &str| json!({"name": name, "rows": 1, "seats_per_row": 6, "price": 5000});
     let change = |event: &mut Value| {
@@ -286,7 +287,8 @@ async fn where_seats_return_later_people_keep_what_they_want_again(placement: Pl
     assert_eq!((seats(&kept), &kept["status"]), (seats(&three), &json!("pending")));
 }
 
-/// Seats that are released before the new order is opened would be available to others first, so the buyer would lose them.
+/// Seats that are released before the new order is opened would be available to others first, so the buyer would lose
+/// them.
 #[tokio::test]
 async fn where_seats_return_later_an_order_of_another_home_is_not_ended_first() {
     let server = TestServer::start().await;

@@ -1,5 +1,5 @@
-//! Goal: whoever has tickets reads what has changed, what applied before, and that a cancelled event is cancelled. Free tickets
-//! have to do with no money.
+//! Goal: whoever has tickets reads what has changed, what applied before, and that a cancelled event is cancelled. Free
+//! tickets have to do with no money.
 //!
 //! Method: the mails, answers and files of two buyers after each step of the organizer.
 

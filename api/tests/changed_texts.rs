@@ -1,5 +1,5 @@
-//! Goal: forged tickets, tokens, keys and webhooks are refused, and no request ends in a failure of the node. Method: genuine ones
-//! with random changes.
+//! Goal: forged tickets, tokens, keys and webhooks are refused, and no request ends in a failure of the node. Method:
+//! genuine ones with random changes.
 
 use api_types::tickets::TicketKeySet;
 use axum::body::Body;

@@ -1,4 +1,5 @@
-//! The typed client against the recorded answers of the previous release, and against answers that are written without a type.
+//! The typed client against the recorded answers of the previous release, and against answers that are written without
+//! a type.
 
 use std::path::Path;
 

@@ -1,4 +1,5 @@
-//! Goal: a house's domain shows only that house, and what buyers send to it is useless at other houses and at the operator's domain.
+//! Goal: a house's domain shows only that house, and what buyers send to it is useless at other houses and at the
+//! operator's domain.
 //!
 //! Method: the test sends each code and token with every `Host`, as the house could.
 

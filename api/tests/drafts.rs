@@ -1,5 +1,5 @@
-//! Goal: an organizer writes an event down, nobody else sees it, two who edit it do not overwrite each other, and publishing it twice
-//! gives one event.
+//! Goal: an organizer writes an event down, nobody else sees it, two who edit it do not overwrite each other, and
+//! publishing it twice gives one event.
 
 use charts::halls::Example;
 use serde_json::{Value, json};

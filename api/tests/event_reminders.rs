@@ -1,6 +1,7 @@
 //! Goal: each current holder gets one reminder on the day before an event, and no other person does.
 //!
-//! Method: the clock is moved past 10:00, and the leader's job is run by hand. The server starts on 15 January 2027 at 08:00 UTC.
+//! Method: the clock is moved past 10:00, and the leader's job is run by hand. The server starts on 15 January 2027 at
+//! 08:00 UTC.
 
 use back_office::letters::{EventReminderMails, LetterMails, queue_reminders};
 use mail::{MailSource, Message};

@@ -1,7 +1,7 @@
 //! Goal: nobody is asked for a card when there is nothing to pay, and everybody pays who owes something.
 //!
-//! Method: orders of an event whose prices include 0, with and without a payment method, and the payments that the provider has
-//! seen.
+//! Method: orders of an event whose prices include 0, with and without a payment method, and the payments that the
+//! provider has seen.
 
 use payments::ProviderState;
 use serde_json::{Value, json};

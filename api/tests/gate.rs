@@ -1,5 +1,5 @@
-//! Goal: a ticket admits once, whichever form of its code is shown at which door. Method: phones that are set up as stewards do it,
-//! and every kind of code, real and not.
+//! Goal: a ticket admits once, whichever form of its code is shown at which door. Method: phones that are set up as
+//! stewards do it, and every kind of code, real and not.
 
 use base::keys::code::ShortCode;
 use catalogue::text;

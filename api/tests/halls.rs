@@ -1,6 +1,7 @@
-//! Goal: a hall as it stands becomes an event that sells out, and everything that people read names their chair as it is painted.
-//! Method: an invented seating plan of pretix, with curved rows, aisles, missing chairs, and odd numbers on the left. What is
-//! checked comes from the plan's own text, not from our reading of it.
+//! Goal: a hall as it stands becomes an event that sells out, and everything that people read names their chair as it
+//! is painted.
+//! Method: an invented seating plan of pretix, with curved rows, aisles, missing chairs, and odd numbers on the left.
+//! What is checked comes from the plan's own text, not from our reading of it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -40,7 +41,8 @@ impl Plan {
         Self { rows: rows.collect() }
     }
 
-    /// Whether two chairs of one row stand side by side: no further apart than the closest chairs of the row, and a bit.
+    /// Whether two chairs of one row stand side by side: no further apart than the closest chairs of the row, and a
+    /// bit.
     fn are_neighbours(&self, a: &str, b: &str) -> bool {
         self.rows.iter().any(|row| {
             let distance = |a: &(f64, f64), b: &(f64, f64)| (a.0 - b.0).hypot(a.1 - b.1);

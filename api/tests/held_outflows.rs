@@ -1,5 +1,5 @@
-//! Goal: value leaves only after the provider's present state has been recorded, and never during a hold. Tickets can be voided all the
-//! same, and the order shows what waits.
+//! Goal: value leaves only after the provider's present state has been recorded, and never during a hold. Tickets can
+//! be voided all the same, and the order shows what waits.
 
 use std::time::Duration;
 

@@ -1,5 +1,5 @@
-//! Goal: an order's history keeps its lines when the audit log and the feed no longer have them, and shows new ones at once. Method: an
-//! index in memory that follows the feeds only when the test says so.
+//! Goal: an order's history keeps its lines when the audit log and the feed no longer have them, and shows new ones at
+//! once. Method: an index in memory that follows the feeds only when the test says so.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};

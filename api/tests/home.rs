@@ -1,5 +1,5 @@
-//! Goal: the home page's sales by day agree with the orders after refunds and after a restart, each member sees only their part, and no
-//! order is read for it.
+//! Goal: the home page's sales by day agree with the orders after refunds and after a restart, each member sees only
+//! their part, and no order is read for it.
 
 use std::sync::atomic::Ordering;
 

@@ -1,5 +1,5 @@
-//! Goal: each member of a house does what their role includes and nothing else, a removed one loses access at once, and what a house
-//! says about itself reaches buyers as text.
+//! Goal: each member of a house does what their role includes and nothing else, a removed one loses access at once, and
+//! what a house says about itself reaches buyers as text.
 
 use payments::ProviderState;
 use people::address::Address;
@@ -221,7 +221,8 @@ async fn each_role_may_do_what_the_table_says() {
     }
 }
 
-/// The routes that need a single right are compared with it in `limited_members`. These depend on what the request asks for.
+/// The routes that need a single right are compared with it in `limited_members`. These depend on what the request asks
+/// for.
 #[tokio::test]
 async fn a_cashier_sells_and_closes_their_till_and_gives_nothing_away() {
     let server = TestServer::start().await;
@@ -416,7 +417,8 @@ async fn a_house_speaks_for_itself_and_two_who_change_it_are_told() {
     assert_eq!(removed["face"]["name"], "Old <Theatre>", "absent fields stay");
 }
 
-/// The default house used to be the one with the lowest id, so a stranger's invitation received the member's next drafts.
+/// The default house used to be the one with the lowest id, so a stranger's invitation received the member's next
+/// drafts.
 #[tokio::test]
 async fn a_later_invitation_does_not_change_the_default_house() {
     let server = TestServer::start().await;

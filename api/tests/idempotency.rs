@@ -1,4 +1,5 @@
-//! Goal: an `Idempotency-Key` with another request is refused on every route, and no answer claims a change that was not made.
+//! Goal: an `Idempotency-Key` with another request is refused on every route, and no answer claims a change that was
+//! not made.
 
 use axum::body::Body;
 use base::idempotency::RequestKey;

@@ -1,5 +1,5 @@
-//! Goal: a house can change systems in the middle of a season. Method: the list of another system is imported, and people come with
-//! its codes.
+//! Goal: a house can change systems in the middle of a season. Method: the list of another system is imported, and
+//! people come with its codes.
 
 use axum::body::Body;
 use base::keys::code::ShortCode;

@@ -1,7 +1,7 @@
 //! Goal (P13): a document stays as it was issued, byte for byte, whatever changes afterwards.
 //!
-//! Method: every field of an event, a house and an account is changed, in a random order. A field of the API that has no change here
-//! fails a test.
+//! Method: every field of an event, a house and an account is changed, in a random order. A field of the API that has
+//! no change here fails a test.
 
 use axum::body::Body;
 use bytes::Bytes;
@@ -95,8 +95,8 @@ fn every_field_of_an_event_a_house_and_an_account_has_a_change() {
         }
     }
     let (event, house) = (event_change("", ""), house_change());
-    // With a hall plan, `prices` does what `sections` does without one. `all_dates`, `align_prices`, `expected_version` and
-    // `revision` are no values.
+    // With a hall plan, `prices` does what `sections` does without one. `all_dates`, `align_prices`, `expected_version`
+    // and `revision` are no values.
     check::<api_types::events::ChangeRequest>(&event, &["prices", "all_dates", "align_prices", "expected_version"]);
     check::<api_types::events::About>(&event["about"], &[]);
     check::<api_types::receipts::Tax>(&other_tax(), &[]);

@@ -20,8 +20,8 @@ use test_server::server::{SHARDS, request};
 const RESERVE: &str = "/api/v1/seats/reserve";
 const WEBHOOK: &str = "/webhooks/payments/sandbox";
 
-/// Any client can send half of a webhook, because its signature covers the whole body. Four of them made the node refuse
-/// reservations here, and 16,384 did in production.
+/// Any client can send half of a webhook, because its signature covers the whole body. Four of them made the node
+/// refuse reservations here, and 16,384 did in production.
 #[tokio::test]
 async fn half_sent_webhooks_do_not_keep_buyers_out() {
     let server = TestServer::with_config(|config| {
@@ -213,8 +213,8 @@ async fn a_service_that_recognizes_people_replaces_the_proof_of_work() {
     server.post(&join, &ann, json!(null)).await.expect(200);
 }
 
-/// The service accepts an answer once. The person whose join failed after that cannot get another verdict for it, and must not
-/// need one; nobody else gains anything by the same answer.
+/// The service accepts an answer once. The person whose join failed after that cannot get another verdict for it, and
+/// must not need one; nobody else gains anything by the same answer.
 #[tokio::test]
 async fn a_recognized_person_whose_join_failed_can_repeat_it() {
     let server = TestServer::with_config(|config| {

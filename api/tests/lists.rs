@@ -1,4 +1,5 @@
-//! Goal: a ticket office gets complete lists that open rightly, whose sums agree to the cent, and nobody else gets them.
+//! Goal: a ticket office gets complete lists that open rightly, whose sums agree to the cent, and nobody else gets
+//! them.
 
 use std::path::Path;
 use std::process::Command;
@@ -234,8 +235,9 @@ async fn only_the_events_organizer_gets_lists_and_each_file_is_in_the_audit_log(
 /// Separated by tabs, in UTF-8, with all cells as they are shown.
 const SHOWN: &str = "csv:Text - txt - csv (StarCalc):9,34,76,1,,0,false,true,true,false";
 
-/// Lets LibreOffice convert files, with one start for all. Returns each one's text, or the bytes of its PDF. `opened` is what its dialog for CSV has
-/// recognised: separator, quotation mark, UTF-8, first line, and the number of the language.
+/// Lets LibreOffice convert files, with one start for all. Returns each one's text, or the bytes of its PDF. `opened`
+/// is what its dialog for CSV has recognised: separator, quotation mark, UTF-8, first line, and the number of the
+/// language.
 fn converted(office: &Path, folder: &Path, files: &[String], opened: &str, to: &str) -> Vec<Vec<u8>> {
     let home = format!("-env:UserInstallation=file://{}/home", folder.display());
     let opened = (!opened.is_empty()).then(|| format!("--infilter=CSV:{opened},false,true"));
@@ -255,7 +257,8 @@ fn converted(office: &Path, folder: &Path, files: &[String], opened: &str, to: &
     files.iter().map(read).collect()
 }
 
-/// Goal: what people see in a spreadsheet is what the list says. Method: LibreOffice opens the files and writes what it has read.
+/// Goal: what people see in a spreadsheet is what the list says. Method: LibreOffice opens the files and writes what it
+/// has read.
 #[tokio::test]
 async fn spreadsheets_show_names_dates_and_amounts_as_they_are() {
     let Some(office) = test_programs::debian("soffice", "libreoffice-calc-nogui") else {
@@ -313,8 +316,8 @@ fn is_shown(said: &Value, shown: &str) -> bool {
     said == text || is_same_number || is_same_time
 }
 
-/// Goal: whatever format somebody chooses, every column, line and sum is there. Method: as above, and each cell is compared with the
-/// list in JSON.
+/// Goal: whatever format somebody chooses, every column, line and sum is there. Method: as above, and each cell is
+/// compared with the list in JSON.
 #[tokio::test]
 async fn every_cell_of_a_list_arrives_in_every_format() {
     let Some(office) = test_programs::debian("soffice", "libreoffice-calc-nogui") else {

@@ -1,5 +1,5 @@
-//! Goal: the time of a named block releases the seats that it has then and no others, its names follow the event to other dates, and
-//! buyers never read them. Method: the leader's job is called step by step.
+//! Goal: the time of a named block releases the seats that it has then and no others, its names follow the event to
+//! other dates, and buyers never read them. Method: the leader's job is called step by step.
 
 use back_office::events::timed_release::release_due;
 use catalogue::text;

@@ -1,5 +1,5 @@
-//! Goal: a clerk sees everything that has happened to an order, colleagues see the notes and the buyer does not, and tickets reach
-//! somebody whose address was mistyped.
+//! Goal: a clerk sees everything that has happened to an order, colleagues see the notes and the buyer does not, and
+//! tickets reach somebody whose address was mistyped.
 
 use std::time::Duration;
 

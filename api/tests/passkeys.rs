@@ -1,5 +1,5 @@
-//! Goal: staff with a passkey cannot be impersonated by whoever reads their mail, and a passkey works only for its owner, its shop
-//! and its purpose. Method: a device in this program, which signs as the standard says.
+//! Goal: staff with a passkey cannot be impersonated by whoever reads their mail, and a passkey works only for its
+//! owner, its shop and its purpose. Method: a device in this program, which signs as the standard says.
 
 use crate::houses;
 use sale::accounts::provider_session::start_provider_session;
@@ -261,7 +261,8 @@ async fn only_a_session_with_a_passkey_changes_the_passkeys_of_staff_and_members
         is_too_weak(&server, &by_code(&server, "buyer").await.expect(201)).await;
         by_code(&server, "organizer").await.refused(403, "PASSKEY_REQUIRED");
 
-        // The session that has created the first passkey has one, and so has a buyer's session that a passkey has started.
+        // The session that has created the first passkey has one, and so has a buyer's session that a passkey has
+        // started.
         Device::new("laptop").register(&server, token(&own)).await.expect(201);
         let signed = phone.signed(&server, &olga(&server), SHOP).await;
         let buyer = server.post(SIGN_IN, "", signed).await.expect(201);

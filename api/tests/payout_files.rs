@@ -182,8 +182,8 @@ async fn the_debt_of_a_suspended_order_is_skipped_until_the_suspension_ends() {
     assert_eq!(house.debt_count().await, 0);
 }
 
-/// Both requests read the same list. The slower one stores a second transfer for the debt, whose payout the ledger refuses, and finds
-/// the returned payment in the other file. That conflict once kept it from closing its transfer.
+/// Both requests read the same list. The slower one stores a second transfer for the debt, whose payout the ledger
+/// refuses, and finds the returned payment in the other file. That conflict once kept it from closing its transfer.
 #[tokio::test]
 async fn two_clerks_at_once_leave_no_transfer_behind() {
     let house = House::open(TestServer::start().await).await;

@@ -1,5 +1,5 @@
-//! Goal: each part of a refund goes back the way it came and only once, money of tills is owed until a clerk pays it out, and a payout
-//! counts in that clerk's till.
+//! Goal: each part of a refund goes back the way it came and only once, money of tills is owed until a clerk pays it
+//! out, and a payout counts in that clerk's till.
 
 use serde_json::{Value, json};
 use test_server::{Placement, TestServer, in_both_placements};

@@ -1,5 +1,5 @@
-//! Goal: a change for all dates reaches each date once and keeps what is special about it, and ticket types come and go without an
-//! effect on what was sold.
+//! Goal: a change for all dates reaches each date once and keeps what is special about it, and ticket types come and go
+//! without an effect on what was sold.
 
 use catalogue::text;
 use ledger::Timestamp;

@@ -1,4 +1,5 @@
-//! Goal: the status that the shop's script calculates from a queue's public document is the one that the API gives the buyer.
+//! Goal: the status that the shop's script calculates from a queue's public document is the one that the API gives the
+//! buyer.
 //!
 //! Method: 450 people wait for 100 seats, so that they have every chance and interval. Node.js runs the script.
 
@@ -14,7 +15,8 @@ use serde_json::{Value, json};
 use test_server::TestServer;
 use test_server::server::{Answer, example, request};
 
-/// Prints the statuses that follow from the document for buyers who know only their position, and whether each is distant.
+/// Prints the statuses that follow from the document for buyers who know only their position, and whether each is
+/// distant.
 const FOLLOW: &str = r#"
 import { readFileSync } from "node:fs";
 import { follow, isDistant } from "./queue-position.mjs";

@@ -1,5 +1,5 @@
-//! Goal: whoever pays gets a receipt that never changes, companies get an invoice that their programs accept, and the money that goes
-//! back is corrected to the cent.
+//! Goal: whoever pays gets a receipt that never changes, companies get an invoice that their programs accept, and the
+//! money that goes back is corrected to the cent.
 //!
 //! Method: the official schema and rules of Factur-X for EN 16931 check the structured invoices.
 
@@ -149,7 +149,8 @@ async fn an_order_without_a_price_or_a_payment_has_no_receipt_and_one_without_ta
     foreign.refused(404, "ORDER_UNKNOWN");
 }
 
-/// Checks a file against the schema and the rules, and prints what is wrong. Authorities of a country have rules of their own, which contain the common ones.
+/// Checks a file against the schema and the rules, and prints what is wrong. Authorities of a country have rules of
+/// their own, which contain the common ones.
 const CHECK: &str = r"
 import sys, pathlib, facturx, saxonche
 file = pathlib.Path(sys.argv[1])

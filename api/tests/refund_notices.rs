@@ -1,6 +1,8 @@
-//! Goal: orders, tickets, emails and the organizer's figures state where the money of a return is, and promise none that will not come.
+//! Goal: orders, tickets, emails and the organizer's figures state where the money of a return is, and promise none
+//! that will not come.
 //!
-//! Method: Ann buys seats at €50. Reports of the provider are proposed as commands; their webhooks have tests of their own.
+//! Method: Ann buys seats at €50. Reports of the provider are proposed as commands; their webhooks have tests of their
+//! own.
 
 use std::time::Duration;
 

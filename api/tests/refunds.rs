@@ -20,7 +20,8 @@ pub async fn send_webhook(server: &TestServer, body: &Value) -> Answer {
     server.send(request.expect("a request")).await
 }
 
-/// The newest refund of `amount` fails, and the provider reports that twice. `payment_key` is the key of the authorization.
+/// The newest refund of `amount` fails, and the provider reports that twice. `payment_key` is the key of the
+/// authorization.
 pub async fn fail_refund(server: &TestServer, order: &str, payment_key: &str, amount: u64) {
     let refunds = server.gateway.refunds_of(order);
     let refund = refunds.iter().rfind(|it| it.amount == amount);
@@ -492,8 +493,8 @@ async fn a_refund_in_the_dashboard_that_fails_gives_valid_tickets_their_money_ba
     }
 }
 
-/// A repair has lost the requests for three refunds, the last of which has the number of the payment. One of them fails, and its webhook
-/// arrives, or only the reconciliation finds it.
+/// A repair has lost the requests for three refunds, the last of which has the number of the payment. One of them
+/// fails, and its webhook arrives, or only the reconciliation finds it.
 #[tokio::test]
 async fn a_lost_refund_that_fails_is_owed_with_its_own_amount() {
     for (amount, has_webhook) in [(4_500, true), (9_000, true), (4_500, false)] {

@@ -1,4 +1,5 @@
-//! Goal: at an event that is protected against resale, no buyer changes a name or gets a code early, and the switch is never half on.
+//! Goal: at an event that is protected against resale, no buyer changes a name or gets a code early, and the switch is
+//! never half on.
 
 use catalogue::text;
 use ledger::Timestamp;

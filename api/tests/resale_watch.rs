@@ -1,4 +1,5 @@
-//! Goal: a ring of accounts raises an alert and one email without a request of the organizer, and honest buyers raise none.
+//! Goal: a ring of accounts raises an alert and one email without a request of the organizer, and honest buyers raise
+//! none.
 //!
 //! Method: the test runs the passes of the leader's job and moves the clock. A new `ResaleWatcher` is a new leader.
 

@@ -1,4 +1,5 @@
-//! Goal: a reservation ends with its event at the latest, is at one event after any moves, and is renewed after its expiry.
+//! Goal: a reservation ends with its event at the latest, is at one event after any moves, and is renewed after its
+//! expiry.
 
 use std::time::Duration;
 

@@ -1,5 +1,5 @@
-//! Goal: orders that look like a reseller's are on a list with their reasons, honest ones are not, and tickets that are delivered later
-//! come in time and nowhere earlier.
+//! Goal: orders that look like a reseller's are on a list with their reasons, honest ones are not, and tickets that are
+//! delivered later come in time and nowhere earlier.
 
 use std::sync::atomic::Ordering;
 
@@ -42,7 +42,8 @@ async fn buy_with_card(server: &TestServer, event: &str, buyer: &str, method: &s
     order_id(&order)
 }
 
-/// Six accounts with one card buy tickets, and an honest person does. Returns a token of the first one, and their orders.
+/// Six accounts with one card buy tickets, and an honest person does. Returns a token of the first one, and their
+/// orders.
 async fn resellers(server: &TestServer, event: &str) -> (String, Vec<String>) {
     let ann = person(server, "Ann Ost", Language::EN).await;
     buy_with_card(server, event, &ann, "pm_card_1").await;

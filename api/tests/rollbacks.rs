@@ -1,5 +1,6 @@
-//! Goal: what has left the cluster before a restore or a repair admits no stranger afterwards, and a repair finds every event in a core
-//! node's replica. Method: a second server continues the state under another cluster id, and replicas are made to lag.
+//! Goal: what has left the cluster before a restore or a repair admits no stranger afterwards, and a repair finds every
+//! event in a core node's replica. Method: a second server continues the state under another cluster id, and replicas
+//! are made to lag.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
-//! Goal: nobody buys a ticket for an evening that is over, and "Find best seats" finds places where there are no chairs.
+//! Goal: nobody buys a ticket for an evening that is over, and "Find best seats" finds places where there are no
+//! chairs.
 //! Method: the clock moves past the beginning of events, whose sale ends then or when their organizer says.
 
 use catalogue::text;

@@ -1,6 +1,7 @@
 //! Goal: with each trouble the live figures name its cause within four minutes, and without one they raise no alert.
 //!
-//! Method: people pass the waiting room and buy while the clock is moved. `resale_watch.rs` has the alert about resellers.
+//! Method: people pass the waiting room and buy while the clock is moved. `resale_watch.rs` has the alert about
+//! resellers.
 
 use base::config::ChallengeMode;
 use base::incidents::Incidents;

@@ -1,4 +1,5 @@
-//! Goal: scanners end with their member and stay revoked, and roles and keys for one event do no more than the manual says.
+//! Goal: scanners end with their member and stay revoked, and roles and keys for one event do no more than the manual
+//! says.
 //! Method: a house with members who sign in, phones that they set up, and keys as operators create them.
 
 use base::identity::key::ApiKey;

@@ -1,4 +1,5 @@
-//! Goal: a slug belongs to one event, no public answer leads to an unlisted event, and the season's totals agree with the journal.
+//! Goal: a slug belongs to one event, no public answer leads to an unlisted event, and the season's totals agree with
+//! the journal.
 
 use catalogue::backend::Shards;
 use catalogue::text;

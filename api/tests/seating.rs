@@ -1,5 +1,5 @@
-//! Goal: when a row is no longer used, everybody in it gets a seat as good as theirs, nobody else buys one there, and a second press
-//! changes nothing.
+//! Goal: when a row is no longer used, everybody in it gets a seat as good as theirs, nobody else buys one there, and a
+//! second press changes nothing.
 
 use serde_json::{Value, json};
 use test_server::order_id;

@@ -1,6 +1,7 @@
 //! Goal: what one house takes of a node's pools and of the cluster's queues leaves room for the others.
 //!
-//! Method: a test holds a pool's units itself, or sends bodies that never end, and polls the requests that have to wait.
+//! Method: a test holds a pool's units itself, or sends bodies that never end, and polls the requests that have to
+//! wait.
 
 use std::convert::Infallible;
 use std::sync::atomic::Ordering;

@@ -1,5 +1,5 @@
-//! Goal: the box office gives some seats of an order to somebody else, and writes names on tickets. Each seat has one holder at any
-//! time, and names stay with their seats.
+//! Goal: the box office gives some seats of an order to somebody else, and writes names on tickets. Each seat has one
+//! holder at any time, and names stay with their seats.
 
 use serde_json::{Value, json};
 use test_server::{Placement, TestServer, in_both_placements};

@@ -1,4 +1,5 @@
-//! Goal: whoever waits longest for tickets of a sold-out event gets those that become free, and nobody gets them by reloading the page.
+//! Goal: whoever waits longest for tickets of a sold-out event gets those that become free, and nobody gets them by
+//! reloading the page.
 //! Method: the leader's look at the lists is taken step by step.
 
 use std::sync::atomic::Ordering;

@@ -1,5 +1,5 @@
-//! Goal: the lists and the monthly statement are sums of the same postings, a past day or month never changes, and the statement
-//! needs the right `orders`.
+//! Goal: the lists and the monthly statement are sums of the same postings, a past day or month never changes, and the
+//! statement needs the right `orders`.
 //!
 //! Method: four orders are paid in January, and each of them loses money in another way in February.
 
@@ -62,8 +62,8 @@ async fn january(server: &TestServer) -> Season {
     }
 }
 
-/// A better seat for 20.00 in cash and a refund of 5.00, a chargeback, a bounced debit, and a cash refund that is not paid out.
-/// Returns a new token of the organizer.
+/// A better seat for 20.00 in cash and a refund of 5.00, a chargeback, a bounced debit, and a cash refund that is not
+/// paid out. Returns a new token of the organizer.
 async fn february(server: &TestServer, season: &Season) -> String {
     server.backend.advance(TWENTY_DAYS_MS);
     let olga = server.token("olga", "organizer").await;

@@ -1,4 +1,5 @@
-//! Goal: no code that admits can be calculated from ids (P11), and QR codes from before cluster version 5 keep admitting.
+//! Goal: no code that admits can be calculated from ids (P11), and QR codes from before cluster version 5 keep
+//! admitting.
 //! Method: codes are calculated as the manual describes them, and tried at a door and in the scanners' list.
 
 use base::keys::code::{CodeFacts, ShortCode, event_half};

@@ -1,4 +1,5 @@
-//! Goal: a code takes off exactly what the organizer has promised, and counts exactly as often, however many people use it at once.
+//! Goal: a code takes off exactly what the organizer has promised, and counts exactly as often, however many people use
+//! it at once.
 
 use std::sync::Arc;
 

@@ -1,4 +1,5 @@
-//! Goal: a ticket in a wallet admits like the printed one, follows every change, and never tells a new code to whoever has the old one.
+//! Goal: a ticket in a wallet admits like the printed one, follows every change, and never tells a new code to whoever
+//! has the old one.
 //!
 //! Method: a phone that follows Apple's protocol, and certificates as Apple issues them.
 

@@ -1,6 +1,7 @@
 //! The default of `--admin` in a shell that has read the `operator.env` of a shop.
 //!
-//! That file names the shop's settings, and the address is taken from them, so it stays right when the operator changes `admin`.
+//! That file names the shop's settings, and the address is taken from them, so it stays right when the operator changes
+//! `admin`.
 
 use std::path::PathBuf;
 

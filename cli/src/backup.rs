@@ -139,11 +139,12 @@ pub enum Args {
     Worker,
     /// Writes the data directories of a new cluster from a backup.
     ///
-    /// The new cluster can have any number of nodes. Give the configuration files of all nodes at once, or
-    /// run the command on each machine with the file of its node. All nodes need the same backup and options: nodes with
+    /// The new cluster can have any number of nodes. Give the configuration files of all nodes at once, or run the
+    /// command on each machine with the file of its node. All nodes need the same backup and options: nodes with
     /// different states refuse each other.
     ///
-    /// The restored shop is closed: only its doors work until it is resumed. The command prints a sign-in link for that.
+    /// The restored shop is closed: only its doors work until it is resumed. The command prints a sign-in link for
+    /// that.
     ///
     /// The cluster version of an older backup is raised. To return to an older release,
     /// restore with that release's program.
@@ -151,7 +152,8 @@ pub enum Args {
         /// A backup, or the location of all backups, which stands for the newest: a directory, or s3://BUCKET/NAME.
         #[arg(long, value_name = "DIR|URL")]
         from: Location,
-        /// Configuration files of the new cluster's nodes. With one file or none, environment variables apply as with `usher start`.
+        /// Configuration files of the new cluster's nodes. With one file or none, environment variables apply as with
+        /// `usher start`.
         #[arg(long, value_name = "FILE", num_args = 1.., env = "USHER_CONFIG")]
         config: Vec<PathBuf>,
         /// Restore all groups as of the time of this log entry of this group, instead of the end of the
@@ -169,7 +171,8 @@ pub enum Args {
         #[command(flatten)]
         source: Source,
     },
-    /// Prints a link with which a member of the staff signs in to a restored shop, which sends no codes while it is closed.
+    /// Prints a link with which a member of the staff signs in to a restored shop, which sends no codes while it is
+    /// closed.
     ///
     /// It works once, within an hour, and needs no passkey.
     SignInLink {
@@ -190,13 +193,14 @@ pub enum Args {
     },
     /// Lists what a restore has lost, and resumes the shop.
     ///
-    /// Without --apply it changes nothing, and exits with 1 if payments were lost or a provider does not answer. Before the first
-    /// start, --apply leaves a file with which this node resumes the shop when it starts.
+    /// Without --apply it changes nothing, and exits with 1 if payments were lost or a provider does not answer. Before
+    /// the first start, --apply leaves a file with which this node resumes the shop when it starts.
     Reconcile {
         /// Configuration file of a restored node. Without it, environment variables have to contain all settings.
         #[arg(long, value_name = "FILE", env = "USHER_CONFIG")]
         config: Option<PathBuf>,
-        /// Admin listener of any core node, as HOST:PORT, if the restored cluster has been started already. Replaces --config.
+        /// Admin listener of any core node, as HOST:PORT, if the restored cluster has been started already. Replaces
+        /// --config.
         #[arg(long)]
         admin: Option<String>,
         /// Resume the shop: refund the lost orders, and tell their buyers. Never use it on a copy for a test.
@@ -208,8 +212,9 @@ pub enum Args {
     },
     /// Allows refunds in a restored cluster that cannot read its provider's list of payments.
     ///
-    /// WARNING: the cluster then lacks the refunds and chargebacks that were made after the backup. Their tickets stay valid, and
-    /// their money can be returned a second time. This cannot be undone, so first try to restore access to the provider.
+    /// WARNING: the cluster then lacks the refunds and chargebacks that were made after the backup. Their tickets stay
+    /// valid, and their money can be returned a second time. This cannot be undone, so first try to restore access to
+    /// the provider.
     SkipReconciliation {
         /// Admin listener of any core node, as HOST:PORT.
         #[arg(long, default_value = "127.0.0.1:8091")]

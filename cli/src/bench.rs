@@ -22,7 +22,8 @@ pub struct Args {
 pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     let dir = tempfile::Builder::new().prefix("usher-bench-").tempdir();
     let dir = dir.map_err(|error| CliError::Failed(format!("cannot use a temporary directory: {error}")))?;
-    // The instructions for the watch's requests would be counted. Its one node gets one request at a time, each with a deadline.
+    // The instructions for the watch's requests would be counted. Its one node gets one request at a time, each with a
+    // deadline.
     let is_watched = !matches!(args.command, Command::Counts(_));
     let limit = Duration::from_secs(args.stall_seconds.into());
     let result = tokio::select! {

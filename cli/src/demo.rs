@@ -43,15 +43,16 @@ pub struct Args {
     /// Seats of the stadium, including those that are not for sale. A debug build takes 3000 instead of the default.
     #[arg(long, default_value_t = 70_000, default_value_if("festival", "true", "60000"), value_parser = clap::value_parser!(u32).range(10..=1_000_000))]
     pub seats: u32,
-    /// Concurrent buyers. A buyer who has finished is replaced by a new one. A debug build takes 200 instead of the default.
+    /// Concurrent buyers. A buyer who has finished is replaced by a new one. A debug build takes 200 instead of the
+    /// default.
     #[arg(long, default_value_t = 2_000, value_parser = clap::value_parser!(u32).range(1..=50_000))]
     pub buyers: u32,
-    /// Sell a tour: three nights, each with a third of the seats, in a ballot, a presale with single codes, and a general sale. Also
-    /// verifies the limit per person over all nights, and the shares of the phases.
+    /// Sell a tour: three nights, each with a third of the seats, in a ballot, a presale with single codes, and a
+    /// general sale. Also verifies the limit per person over all nights, and the shares of the phases.
     #[arg(long, conflicts_with_all = ["upgrade_from", "panic", "lose_shard"])]
     pub tour: bool,
-    /// Sell a festival: three days, each with --seats places (by default 60000), as day tickets and passes in price tiers, with extras.
-    /// Also verifies that no day or tier is oversold, and that no place is withheld.
+    /// Sell a festival: three days, each with --seats places (by default 60000), as day tickets and passes in price
+    /// tiers, with extras. Also verifies that no day or tier is oversold, and that no place is withheld.
     #[arg(long, conflicts_with_all = ["tour", "upgrade_from", "panic", "lose_shard"])]
     pub festival: bool,
     /// Kill leaders with SIGKILL during the sale, and finally all nodes at once.
@@ -64,22 +65,23 @@ pub struct Args {
     /// decide later, and webhooks that arrive twice or in another order.
     #[arg(long, default_value = "none", value_name = "HOW_MUCH")]
     pub provider_faults: ProviderFaults,
-    /// Use two payment providers, and stop the first one for a minute. The second one takes over, and the books of each are compared
-    /// with the journal.
+    /// Use two payment providers, and stop the first one for a minute. The second one takes over, and the books of each
+    /// are compared with the journal.
     #[arg(long, conflicts_with_all = ["chaos", "provider_faults", "scale_to", "upgrade_from", "panic", "lose_shard"])]
     pub provider_outage: bool,
     /// Add nodes up to this number during the sale, rebalance, and then drain, remove and stop the first
     /// node.
     #[arg(long, value_name = "NODES", conflicts_with = "chaos", value_parser = clap::value_parser!(u64).range(2..=9))]
     pub scale_to: Option<u64>,
-    /// Start with this program, the previous release of `usher`, and upgrade node by node to this release during the sale.
-    /// One node is also downgraded and upgraded again. Shard nodes and fronts are added afterwards.
+    /// Start with this program, the previous release of `usher`, and upgrade node by node to this release during the
+    /// sale. One node is also downgraded and upgraded again. Shard nodes and fronts are added afterwards.
     #[arg(long, value_name = "PROGRAM", conflicts_with_all = ["chaos", "scale_to"])]
     pub upgrade_from: Option<PathBuf>,
     /// Plant a panic in one shard. The other shards go on selling, and `usher cluster skip-entry` restores it.
     #[arg(long, conflicts_with_all = ["chaos", "scale_to", "upgrade_from"])]
     pub panic: bool,
-    /// Destroy the voters of one shard, and repair it with `usher cluster repair-shard` while an event in another shard sells.
+    /// Destroy the voters of one shard, and repair it with `usher cluster repair-shard` while an event in another shard
+    /// sells.
     #[arg(long, requires = "shard_nodes", conflicts_with_all = ["chaos", "upgrade_from", "panic"])]
     pub lose_shard: bool,
     /// Duration of a hold.
@@ -107,7 +109,8 @@ pub enum ProviderFaults {
 }
 
 impl Args {
-    /// Replaces the default size by that of a debug build. The declared defaults stay, so that all builds have the same help.
+    /// Replaces the default size by that of a debug build. The declared defaults stay, so that all builds have the same
+    /// help.
     #[doc(hidden)]
     pub fn shrink_defaults(&mut self, parsed: &clap::ArgMatches) {
         let is_default = |option| parsed.value_source(option) == Some(ValueSource::DefaultValue);

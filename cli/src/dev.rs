@@ -30,7 +30,8 @@ pub struct Args {
     /// Port of the HTTP API. If it is in use, another free port is taken.
     #[arg(long, default_value_t = 8080)]
     pub port: u16,
-    /// Directory for all data. A later start with it continues with the same events and orders. Default: a temporary directory, removed at the end.
+    /// Directory for all data. A later start with it continues with the same events and orders. Default: a temporary
+    /// directory, removed at the end.
     #[arg(long, value_name = "DIR")]
     pub dir: Option<PathBuf>,
 }

@@ -13,15 +13,16 @@ use super::{CliError, interrupted};
 pub enum Args {
     /// Copies the cluster's record to PostgreSQL, and follows its changes.
     ///
-    /// It can be stopped at any time, and continues where it was. A second exporter for the same schema waits as a standby. Sales never
-    /// wait for the database.
+    /// It can be stopped at any time, and continues where it was. A second exporter for the same schema waits as a
+    /// standby. Sales never wait for the database.
     Postgres(PostgresArgs),
 }
 
 #[derive(clap::Args)]
 pub struct PostgresArgs {
-    /// The database: postgres://USER:PASSWORD@HOST/DATABASE?sslmode=verify-full, or keyword=value pairs. The PG variables of libpq are its
-    /// defaults. Other users of the machine can see a command line, so give a password through the variable or --url-file.
+    /// The database: postgres://USER:PASSWORD@HOST/DATABASE?sslmode=verify-full, or keyword=value pairs. The PG
+    /// variables of libpq are its defaults. Other users of the machine can see a command line, so give a password
+    /// through the variable or --url-file.
     ///
     /// Unlike in libpq, the host is required; for a Unix socket, name its directory. Without a root certificate,
     /// verify-full trusts the system's authorities, and the host must be a subject alternative name, not only the

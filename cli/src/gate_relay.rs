@@ -17,16 +17,16 @@ const STATUS_PAUSE: Duration = Duration::from_secs(2);
 
 /// Serves the scanners of a venue over its own network, so that a ticket admits once although there is no internet.
 ///
-/// Start it while there is a connection: it loads the event and its tickets. From then on it decides for all doors, stores every
-/// scan before it answers, and delivers the scans to the shop whenever the connection is back. The stewards' phones scan the codes
-/// that it prints, one for each door.
+/// Start it while there is a connection: it loads the event and its tickets. From then on it decides for all doors,
+/// stores every scan before it answers, and delivers the scans to the shop whenever the connection is back. The
+/// stewards' phones scan the codes that it prints, one for each door.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Args {
     /// The shop, as in https://tickets.example.
     #[arg(long, value_name = "URL")]
     pub shop: String,
-    /// A setup code of the event (`POST /api/v1/events/{id}/gate/setups`, or the part after # in its address). Needed at the first
-    /// start.
+    /// A setup code of the event (`POST /api/v1/events/{id}/gate/setups`, or the part after # in its address). Needed
+    /// at the first start.
     #[arg(long, value_name = "CODE")]
     pub setup_code: Option<String>,
     /// Name of a door. Repeat it for each one.

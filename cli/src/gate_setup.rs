@@ -12,8 +12,8 @@ use super::{CliError, print_line};
 
 /// Prints QR codes that make phones the scanners of doors.
 ///
-/// The steward scans the code with the phone's camera. Each code works for one phone, and ends with the evening. Without --event,
-/// the codes are for the next event.
+/// The steward scans the code with the phone's camera. Each code works for one phone, and ends with the evening.
+/// Without --event, the codes are for the next event.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Args {
     /// Names of the doors: "Door 1" "Door 2". Repeat a name for more phones at that door.

@@ -32,7 +32,8 @@ pub enum Args {
     Create(Create),
     /// Lists all keys, without their secrets.
     List(List),
-    /// Revokes a key for good, with the webhooks and scanners that it has set up. Lists these, and the members that stay in its house.
+    /// Revokes a key for good, with the webhooks and scanners that it has set up. Lists these, and the members that
+    /// stay in its house.
     Revoke(Revoke),
 }
 
@@ -44,14 +45,15 @@ pub struct Create {
     /// A name for the list of keys and the audit log: "North gate".
     #[arg(long, required_unless_present = "replaces")]
     pub name: Option<String>,
-    /// Rotate this key: the new one gets its role, name, event, house and lifetime. Unless the old key is revoked already, the new one also takes
-    /// over its webhooks and scanners.
+    /// Rotate this key: the new one gets its role, name, event, house and lifetime. Unless the old key is revoked
+    /// already, the new one also takes over its webhooks and scanners.
     #[arg(long, value_name = "ID")]
     pub replaces: Option<String>,
     /// Restrict the key to this event.
     #[arg(long, value_name = "ID")]
     pub event: Option<String>,
-    /// Let an organizer's key act for this existing house, whose back office then shows its events. See `usher house list`.
+    /// Let an organizer's key act for this existing house, whose back office then shows its events. See
+    /// `usher house list`.
     #[arg(long, value_name = "ID", conflicts_with = "event")]
     pub house: Option<String>,
     /// Time until the key expires: 90s, 45m, 12h, 30d. Default: never, or the lifetime of the key that it replaces.

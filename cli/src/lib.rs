@@ -355,7 +355,8 @@ pub(crate) async fn interrupted() {
     }
 }
 
-/// openraft logs every failed message. The node reports each condition once, and exits with the reason if consensus fails.
+/// openraft logs every failed message. The node reports each condition once, and exits with the reason if consensus
+/// fails.
 const DEFAULT_LOG_FILTER: &str = "info,openraft=off";
 /// The node of `usher try` shares its terminal with the instructions.
 const TRIAL_LOG_FILTER: &str = "warn,openraft=off";

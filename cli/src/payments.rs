@@ -21,18 +21,22 @@ const CONFIRMED_AFTER: Duration = Duration::from_secs(5);
 
 #[derive(Debug, clap::Subcommand)]
 pub enum Args {
-    /// Asks the provider whether a sale would work: keys, rights, webhook, currencies, payment methods. Exit code 1 if not.
+    /// Asks the provider whether a sale would work: keys, rights, webhook, currencies, payment methods. Exit code 1 if
+    /// not.
     ///
     /// Nothing is charged. At Adyen, it opens a hosted page that expires unused.
     Check(super::payments_check::Args),
-    /// Connects a shop of `usher serve` with Stripe: tests the keys, creates the webhook and changes the settings. Restart the shop then.
+    /// Connects a shop of `usher serve` with Stripe: tests the keys, creates the webhook and changes the settings.
+    /// Restart the shop then.
     ///
     /// It reads two lines from standard input: the publishable key, then the secret key.
     Connect(super::serve::connect::Args),
-    /// Compares every payment at the provider with the postings of its order, and names each difference. Exit code 1 if there are any.
+    /// Compares every payment at the provider with the postings of its order, and names each difference. Exit code 1 if
+    /// there are any.
     ///
-    /// The cluster may be selling. Payments that are in progress are counted and not judged. Orders that wait for the provider or a
-    /// clerk are named, and are no differences. The exit code is also 1 if an account has payments and no settlement report.
+    /// The cluster may be selling. Payments that are in progress are counted and not judged. Orders that wait for the
+    /// provider or a clerk are named, and are no differences. The exit code is also 1 if an account has payments and no
+    /// settlement report.
     Reconcile {
         /// Only payments since this time: 2026-11-22T18:00:00Z, or how long ago: 15m, 12h, 30d. Default: all.
         #[arg(long, value_name = "TIME")]
@@ -43,7 +47,8 @@ pub enum Args {
     },
     /// Ends the suspension of an order whose capture or refund no webhook and no settlement report decides.
     ///
-    /// Look up the outcome at the provider first. A failed capture voids the tickets, and a failed refund becomes a debt.
+    /// Look up the outcome at the provider first. A failed capture voids the tickets, and a failed refund becomes a
+    /// debt.
     Decide {
         /// The order's id.
         order: String,
@@ -56,7 +61,8 @@ pub enum Args {
         #[arg(long, default_value = "127.0.0.1:8091")]
         admin: String,
     },
-    /// Prints an accounting journal (CSV, double entry): all postings, the tax of the receipts, and the provider's fees.
+    /// Prints an accounting journal (CSV, double entry): all postings, the tax of the receipts, and the provider's
+    /// fees.
     Export {
         /// Only this event.
         #[arg(long, value_name = "ID")]
@@ -67,8 +73,8 @@ pub enum Args {
         /// The first moment after the period. Default: now.
         #[arg(long, value_name = "TIME")]
         to: Option<String>,
-        /// Writes for people, with decimal amounts and names of events: a workbook (xlsx), or CSV for English (en) or German (de)
-        /// spreadsheets.
+        /// Writes for people, with decimal amounts and names of events: a workbook (xlsx), or CSV for English (en) or
+        /// German (de) spreadsheets.
         #[arg(long, value_name = "KIND", value_parser = Kind::NAMES)]
         spreadsheet: Option<String>,
         /// Admin listener of a node with replicas of all groups, as HOST:PORT.

@@ -84,8 +84,8 @@ fn line(finding: &Finding) -> String {
     format!("{verdict:<11}  {:<12} {}", finding.subject, finding.text)
 }
 
-/// The currencies in which a running node sells. Empty if it is not running, which is no error: settings are checked before
-/// the first start.
+/// The currencies in which a running node sells. Empty if it is not running, which is no error: settings are checked
+/// before the first start.
 pub(crate) async fn currencies_of_events(config: &Config) -> Vec<String> {
     let Some(endpoint) = public_listener(config) else {
         return Vec::new();

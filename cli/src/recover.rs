@@ -29,14 +29,16 @@ use server::config::Config;
 /// command line or configuration.
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// Configuration file of the surviving node on this machine. Without it, environment variables have to contain all settings.
+    /// Configuration file of the surviving node on this machine. Without it, environment variables have to contain all
+    /// settings.
     #[arg(long, value_name = "FILE", env = "USHER_CONFIG")]
     config: Option<PathBuf>,
     /// Copies of the data directories of other surviving nodes. For each group the most advanced log is used.
     #[arg(long, value_name = "DIR", num_args = 1..)]
     also: Vec<PathBuf>,
-    /// The newest list from `usher backup erased`, if you take backups manually: these people stay erased. The lists that scheduled
-    /// backups have saved are applied in any case, unless they cannot be read and this option is given. `none` is an empty list.
+    /// The newest list from `usher backup erased`, if you take backups manually: these people stay erased. The lists
+    /// that scheduled backups have saved are applied in any case, unless they cannot be read and this option is given.
+    /// `none` is an empty list.
     #[arg(long, value_name = "FILE")]
     erased: Option<PathBuf>,
     /// Where to write this node's configuration file for the new cluster. Default: NAME.recovered.toml beside

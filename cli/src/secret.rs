@@ -25,10 +25,11 @@ It keeps events, seats, orders, payments, the journal and API keys. Earlier back
 
 #[derive(Debug, clap::Subcommand)]
 pub enum Args {
-    /// Makes a node accept a new secret, after the former one was lost or has leaked. Tickets and accounts become unknown.
+    /// Makes a node accept a new secret, after the former one was lost or has leaked. Tickets and accounts become
+    /// unknown.
     ///
-    /// Stop all nodes, and put the new secret into their settings. Then run this command for each core and shard node, as the node's
-    /// user. Without --apply it only lists what is lost.
+    /// Stop all nodes, and put the new secret into their settings. Then run this command for each core and shard node,
+    /// as the node's user. Without --apply it only lists what is lost.
     Replace {
         /// The node's configuration file (TOML), with the new secret.
         #[arg(long, value_name = "FILE", env = "USHER_CONFIG")]
@@ -74,7 +75,8 @@ pub fn run(Args::Replace { config: file, apply }: Args) -> Result<ExitCode, CliE
     Ok(ExitCode::SUCCESS)
 }
 
-/// The setup of `usher serve` has derived the key of the backups from the former secret. That key stays, for the earlier backups.
+/// The setup of `usher serve` has derived the key of the backups from the former secret. That key stays, for the
+/// earlier backups.
 fn renew_backup_key(shop: &ShopDir, config: &Config) -> Result<(), CliError> {
     let path = shop.secret(BACKUP_KEY);
     if config.backup.key_file.as_ref() != Some(&path) {

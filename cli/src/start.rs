@@ -51,8 +51,9 @@ pub struct Args {
     /// effect on a node that has joined already.
     #[arg(long)]
     pub join: bool,
-    /// If the data directory is empty or damaged, take the place of the member that has this node's address, under a new id.
-    /// Damaged data, and that of a node which was replaced already, is moved aside. Has no effect on a member with intact data.
+    /// If the data directory is empty or damaged, take the place of the member that has this node's address, under a
+    /// new id. Damaged data, and that of a node which was replaced already, is moved aside. Has no effect on a member
+    /// with intact data.
     #[arg(long)]
     pub replace: bool,
     /// Exit when standard input is closed, so that a child process does not outlive its parent.

@@ -1,5 +1,5 @@
-//! Recognizes the data of `usher try`, so that no other command runs it. Its orders are invented, and anybody can sign in as its
-//! organizer.
+//! Recognizes the data of `usher try`, so that no other command runs it. Its orders are invented, and anybody can sign
+//! in as its organizer.
 
 use std::path::Path;
 

@@ -40,8 +40,8 @@ pub struct Args {
     /// Also print the position of this person: the pseudonym from their page.
     #[arg(long, value_name = "PSEUDONYM")]
     pub person: Option<String>,
-    /// For a ballot: `winners` of https://SHOP/api/v1/events/ID/queue. Prints whether the person has won, or else lists the winners.
-    /// The organizer chooses this number and can raise it, so it is not part of the draw.
+    /// For a ballot: `winners` of https://SHOP/api/v1/events/ID/queue. Prints whether the person has won, or else lists
+    /// the winners. The organizer chooses this number and can raise it, so it is not part of the draw.
     #[arg(long, value_name = "COUNT")]
     pub winners: Option<u64>,
     #[command(flatten)]

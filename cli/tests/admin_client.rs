@@ -1,5 +1,6 @@
-//! Goal: a command that pauses between two reads, as a backup does, survives that the node has closed the idle connection, and
-//! a failed call names its reason. Method: servers that close each connection after one answer, without announcing it.
+//! Goal: a command that pauses between two reads, as a backup does, survives that the node has closed the idle
+//! connection, and a failed call names its reason. Method: servers that close each connection after one answer, without
+//! announcing it.
 
 use ops::admin_client::{AdminClient, AdminError};
 use tokio::io::AsyncWriteExt;

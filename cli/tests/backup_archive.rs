@@ -1,8 +1,8 @@
-//! Goal: archived events, hall plans and pictures survive a restore, their money is never taken for lost, and `usher verify` includes
-//! them.
+//! Goal: archived events, hall plans and pictures survive a restore, their money is never taken for lost, and
+//! `usher verify` includes them.
 //!
-//! Method: one event with a hall plan and a picture is archived. Another is archived, restored and archived again, and has a
-//! chargeback after the backup. A second test restores a tour with an access list, and a festival.
+//! Method: one event with a hall plan and a picture is archived. Another is archived, restored and archived again, and
+//! has a chargeback after the backup. A second test restores a tour with an access list, and a festival.
 
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
@@ -215,7 +215,8 @@ fn assert_files_missed(report: &VerificationReport) {
     assert_eq!(missed, 2, "{:?}", report.lines());
 }
 
-/// Lets each group in turn run ahead, entry by entry. The other groups must follow far enough for the archive to fit the shards.
+/// Lets each group in turn run ahead, entry by entry. The other groups must follow far enough for the archive to fit
+/// the shards.
 fn assert_every_cut_fits(chain: &Chain) {
     let entries = chain.all_entries().unwrap();
     for group in 0..=u32::from(SHARDS) {
@@ -396,7 +397,8 @@ async fn archived_events_are_backed_up_restored_reconciled_and_verified() {
     assert!(!report.verdicts.is_broken(), "{:?}", report.lines());
 }
 
-/// Holds back each shard in turn. The orders in the others must depend on the phase's waiting room, until the shard has followed.
+/// Holds back each shard in turn. The orders in the others must depend on the phase's waiting room, until the shard has
+/// followed.
 fn assert_cuts_find_the_phase(chain: &Chain, phase: &str) {
     let (entries, mut rooms) = (chain.all_entries().unwrap(), BTreeSet::new());
     for behind in 1..=u32::from(SHARDS) {

@@ -1,4 +1,5 @@
-//! Goal: the audit log has all its records, also those that the state has dropped, and a restored cluster still has them.
+//! Goal: the audit log has all its records, also those that the state has dropped, and a restored cluster still has
+//! them.
 //!
 //! Method: one node gets more records than its state keeps, and a snapshot without the oldest ones.
 

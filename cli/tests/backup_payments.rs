@@ -92,8 +92,8 @@ impl User {
     }
 }
 
-/// Buys two tickets with a promo code that covers one, which is then refunded. Buys another ticket and returns it for credit.
-/// Returns that last order.
+/// Buys two tickets with a promo code that covers one, which is then refunded. Buys another ticket and returns it for
+/// credit. Returns that last order.
 async fn refund_promo_ticket_and_take_credit(cluster: &TestCluster, buyer: &User, organizer: &User) -> String {
     let sections = json!([{"name": "A", "rows": 1, "seats_per_row": 10, "price": 5_000}]);
     let mut event = open_event::event_on_sale(
@@ -250,9 +250,9 @@ async fn payments_in_progress_at_the_cut_or_after_it_are_repeated_with_the_same_
     new.stop().await;
 }
 
-/// After the cut, one ticket of an order is refunded, another order is charged back, and three are sold, of which one was reserved
-/// before. In the new cluster the refunded ticket is void, and the other one is refunded at once. Money that has become credit
-/// before the cut stays at the provider.
+/// After the cut, one ticket of an order is refunded, another order is charged back, and three are sold, of which one
+/// was reserved before. In the new cluster the refunded ticket is void, and the other one is refunded at once. Money
+/// that has become credit before the cut stays at the provider.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_restored_cluster_returns_no_money_twice_and_repeats_no_receipt_number() {
     let root = tempfile::tempdir().unwrap();
@@ -428,7 +428,8 @@ async fn a_cluster_that_is_started_before_its_reconciliation_is_closed_and_retur
     let (lost, _) = buyer.buy_with_receipt(&old, &event, 2).await;
     let mut new = successor_configs(&root.path().join("new"), 1, &old.configs[0], provider.address);
     old.stop().await;
-    // The provider of the lost payment is now an account that no house uses, like one that was used only after the backup.
+    // The provider of the lost payment is now an account that no house uses, like one that was used only after the
+    // backup.
     let usual = TestProvider::start().await;
     new[0].payments.url = Some(format!("http://{}", usual.address));
     new[0].payments.accounts = vec![account(root.path(), "spare", &provider, &[])];

@@ -1,8 +1,8 @@
-//! Goal: a person whose data was erased does not come back with a restored backup, and neither does a revoked consent. Everybody else
-//! can still sign in. The restore lists who has access, and writes only into the data directory.
+//! Goal: a person whose data was erased does not come back with a restored backup, and neither does a revoked consent.
+//! Everybody else can still sign in. The restore lists who has access, and writes only into the data directory.
 //!
-//! Method: two people sign in at a node that is backed up. One of them has her data erased before the backup is restored,
-//! and the other revokes his consent to news.
+//! Method: two people sign in at a node that is backed up. One of them has her data erased before the backup is
+//! restored, and the other revokes his consent to news.
 
 use std::fs;
 use std::os::unix::fs::MetadataExt;

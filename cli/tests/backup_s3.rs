@@ -1,6 +1,6 @@
 //! Goal: a backup in an object store can be created, verified and restored with the commands of the handbook. Method:
-//! the `usher` program, one node, and an S3 server on this machine (the Python package `moto`), behind a relay that stalls
-//! an upload and a download.
+//! the `usher` program, one node, and an S3 server on this machine (the Python package `moto`), behind a relay that
+//! stalls an upload and a download.
 
 use crate::support;
 
@@ -18,8 +18,8 @@ use tokio::net::TcpStream;
 /// The beginnings of the requests that the relay has yet to stall.
 type Stalls = Arc<Mutex<Vec<&'static str>>>;
 
-/// Leaves a stalled upload without an answer, and a stalled download without most of its body. The store closes each connection after
-/// one request.
+/// Leaves a stalled upload without an answer, and a stalled download without most of its body. The store closes each
+/// connection after one request.
 async fn relay(mut client: TcpStream, store: SocketAddr, stalls: Stalls) -> std::io::Result<()> {
     let head = read_head(&mut client).await.unwrap_or_default();
     let stall = stalls.lock().unwrap().pop_if(|next| head.starts_with(*next));

@@ -1,4 +1,5 @@
-//! Goal: a cluster backs itself up, deletes only what has expired, reports failures, and can be restored to a point in time.
+//! Goal: a cluster backs itself up, deletes only what has expired, reports failures, and can be restored to a point in
+//! time.
 //!
 //! Method: runs of the schedule at chosen times against a node in this process, and real processes for the timer.
 
@@ -312,7 +313,8 @@ async fn another_node_steps_in_while_the_leader_cannot_reach_the_store() {
     repair(leader);
     exceeds(leader, success, killed_s).await;
     assert!(!warns(leader).await);
-    // With the follower gone, the cluster stops with the leader. The third node then has no majority, and still stops in good order.
+    // With the follower gone, the cluster stops with the leader. The third node then has no majority, and still stops
+    // in good order.
     for (index, expected) in [
         (leader, "took and verified a backup"),
         (3 - leader - follower, "takes no last backup"),

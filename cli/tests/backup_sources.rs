@@ -1,7 +1,8 @@
-//! Goal: `usher backup create` uses whichever listed node answers, and names every problem if none does. The backup of a shard that
-//! lags behind the other groups can be restored, and that shard does not sell.
+//! Goal: `usher backup create` uses whichever listed node answers, and names every problem if none does. The backup of
+//! a shard that lags behind the other groups can be restored, and that shard does not sell.
 //!
-//! Method: one real node, and stand-ins for nodes that are down, silent, starting, fail during the download, or have a short copy.
+//! Method: one real node, and stand-ins for nodes that are down, silent, starting, fail during the download, or have a
+//! short copy.
 
 use std::net::SocketAddr;
 use std::path::Path;

@@ -93,7 +93,8 @@ impl TlsCluster {
         self.root.path().join(authority)
     }
 
-    /// Creates an authority, and certificates for all nodes and fronts, for the operator anna and the reader prometheus.
+    /// Creates an authority, and certificates for all nodes and fronts, for the operator anna and the reader
+    /// prometheus.
     fn create_certificates(&self, authority: &str, cluster_id: &str) {
         let create = |args: &str| {
             let mut command = Command::new(USHER);

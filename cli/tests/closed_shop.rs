@@ -1,7 +1,8 @@
-//! Goal: a restored shop sells and sends nothing until it is resumed, but its doors work and an admin can sign in once with the printed
-//! link. Access that was withdrawn after the restored time stays withdrawn.
+//! Goal: a restored shop sells and sends nothing until it is resumed, but its doors work and an admin can sign in once
+//! with the printed link. Access that was withdrawn after the restored time stays withdrawn.
 //!
-//! Method: a node takes scheduled backups before and after withdrawals. The earlier state is restored, and started with a front.
+//! Method: a node takes scheduled backups before and after withdrawals. The earlier state is restored, and started with
+//! a front.
 
 use std::fs;
 use std::net::SocketAddr;

@@ -1,8 +1,8 @@
-//! Goal: the Debian package installs, its program serves an event and sets up a shop as the user that the package creates, and it
-//! can be removed.
+//! Goal: the Debian package installs, its program serves an event and sets up a shop as the user that the package
+//! creates, and it can be removed.
 //!
-//! Method: the package of the program under test, checked by lintian and systemd-analyze, and installed on this machine. Only as
-//! root, and only if no other `usher` is installed. The commands of the units run without systemd.
+//! Method: the package of the program under test, checked by lintian and systemd-analyze, and installed on this
+//! machine. Only as root, and only if no other `usher` is installed. The commands of the units run without systemd.
 
 use crate::support;
 
@@ -146,7 +146,8 @@ impl Drop for Process {
     }
 }
 
-/// Runs the command of the shop's unit. Root then gets a link without naming the directory, and leaves no file of its own there.
+/// Runs the command of the shop's unit. Root then gets a link without naming the directory, and leaves no file of its
+/// own there.
 async fn check_setup(as_service: &Path) {
     run("install", &["-d", "-o", "usher", "-g", "usher", SHOP_DIR]).expect("a state directory");
     let [listen, admin, peer] = [(); 3].map(|()| free_address().expect("a port"));

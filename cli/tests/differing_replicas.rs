@@ -1,4 +1,5 @@
-//! Goal (P14): the commands of docs/operators/differing-replicas.md find replicas that differ, and resume a group without a majority.
+//! Goal (P14): the commands of docs/operators/differing-replicas.md find replicas that differ, and resume a group
+//! without a majority.
 //!
 //! Method: the snapshots of stopped nodes are changed: of the system group on one node, and of a shard on two.
 

@@ -1,5 +1,6 @@
 //! Goal: after a power cut, a file that a command replaces has its old or its new content.
-//! Method: `strace` records the command's system calls. The file has to be synced before it is renamed, and its directory afterwards.
+//! Method: `strace` records the command's system calls. The file has to be synced before it is renamed, and its
+//! directory afterwards.
 
 use std::path::Path;
 

@@ -1,5 +1,6 @@
-//! Goal: stewards can admit people with nothing but the page, and codes are read in bad light and on paper. Method: the tests of the
-//! page's scripts, in Chromium with a camera that sees real codes (`web/tests/gate/`), and a ticket of a real node that was printed.
+//! Goal: stewards can admit people with nothing but the page, and codes are read in bad light and on paper. Method: the
+//! tests of the page's scripts, in Chromium with a camera that sees real codes (`web/tests/gate/`), and a ticket of a
+//! real node that was printed.
 
 use crate::support;
 

@@ -1,5 +1,5 @@
-//! Goal: with a relay, a ticket admits once at all doors of a venue, also after a power cut and without the cluster, and the cluster
-//! learns of every scan. Method: a real node, and a relay that is dropped in the middle of the evening.
+//! Goal: with a relay, a ticket admits once at all doors of a venue, also after a power cut and without the cluster,
+//! and the cluster learns of every scan. Method: a real node, and a relay that is dropped in the middle of the evening.
 
 use crate::support;
 

@@ -1,8 +1,8 @@
 //! Goal: the procedure of docs/operators/halted-group.md works as printed, for a shard and for the system group.
 //! Meanwhile the node stays ready, sells in its other shards, and can be backed up.
 //!
-//! Method: a real node that is restarted with a panic planted a few entries ahead. `raft-node/tests/halts.rs` has the cases
-//! with several nodes.
+//! Method: a real node that is restarted with a panic planted a few entries ahead. `raft-node/tests/halts.rs` has the
+//! cases with several nodes.
 
 use crate::support;
 

@@ -259,8 +259,8 @@ async fn unfinished_forms_count_for_the_client_behind_a_proxy_and_heads_are_limi
     cluster.stop().await;
 }
 
-/// A proxy keeps idle connections to send the next request on them. The node closed them after ten seconds, and a payment that
-/// was sent at that moment failed. Waiting buyers poll even less often.
+/// A proxy keeps idle connections to send the next request on them. The node closed them after ten seconds, and a
+/// payment that was sent at that moment failed. Waiting buyers poll even less often.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn idle_connections_of_a_proxy_and_of_waiting_buyers_outlive_those_of_others() {
     let dir = tempfile::tempdir().expect("a directory");

@@ -1,8 +1,8 @@
 //! Goal: the examples of the integrator's guide work, and print what the guide says.
 //!
-//! Method: the `sh` blocks of all pages run as one script against `usher dev`, in the order of the guide's index. Lines that begin
-//! with `# => ` are the expected output. A `python` block is saved under the file name in its first line. Afterwards, the node
-//! is started again in its directory.
+//! Method: the `sh` blocks of all pages run as one script against `usher dev`, in the order of the guide's index. Lines
+//! that begin with `# => ` are the expected output. A `python` block is saved under the file name in its first line.
+//! Afterwards, the node is started again in its directory.
 
 use std::fs;
 use std::io::{BufRead, BufReader};

@@ -1,7 +1,9 @@
-//! Goal: a sale on three nodes continues when a leader is killed, and keeps every order that was acknowledged as paid (P1 to P4).
+//! Goal: a sale on three nodes continues when a leader is killed, and keeps every order that was acknowledged as paid
+//! (P1 to P4).
 //!
-//! Method: buyers pay for orders across shards all the time. The node that leads the most groups gets SIGKILL, and is restarted
-//! after further orders were paid. Its replicas must then have all of them, and `usher verify` compares all nodes with the provider.
+//! Method: buyers pay for orders across shards all the time. The node that leads the most groups gets SIGKILL, and is
+//! restarted after further orders were paid. Its replicas must then have all of them, and `usher verify` compares all
+//! nodes with the provider.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
-//! Goal: the procedure of docs/operators/lost-shard.md works as printed, and the old voters do no harm when they return.
+//! Goal: the procedure of docs/operators/lost-shard.md works as printed, and the old voters do no harm when they
+//! return.
 //!
 //! Method: a part of the story in `lost_voters.rs`. The simulator has the cases in which the copy lags.
 

@@ -1,5 +1,5 @@
-//! Goal: when shard nodes or core nodes are lost, the commands name what is missing, backups go on, disks that return are used, and
-//! a recovery reads the nodes that still run.
+//! Goal: when shard nodes or core nodes are lost, the commands name what is missing, backups go on, disks that return
+//! are used, and a recovery reads the nodes that still run.
 //!
 //! Method: the last part of the story in `shard_nodes.rs`, whose nodes 4 to 6 have all votes of the shards.
 

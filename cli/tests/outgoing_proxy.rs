@@ -1,5 +1,5 @@
-//! Goal: with `outgoing_proxy`, payments and webhooks pass through the proxy, and the rule for webhook destinations still applies.
-//! Commands use it for a shop if they are told to, and never for a node.
+//! Goal: with `outgoing_proxy`, payments and webhooks pass through the proxy, and the rule for webhook destinations
+//! still applies. Commands use it for a shop if they are told to, and never for a node.
 //! Method: one real node, a receiver, and a proxy that records its requests and connects only to ports of 127.0.0.1.
 
 use std::net::SocketAddr;
@@ -76,7 +76,8 @@ async fn start_refusing_server() -> (SocketAddr, Targets) {
     (address, requests)
 }
 
-/// Runs a command in a new directory, with a proxy for all hosts in its environment. Returns its exit code and all that it prints.
+/// Runs a command in a new directory, with a proxy for all hosts in its environment. Returns its exit code and all that
+/// it prints.
 async fn run_with_proxy(proxy: &str, command: &str) -> (Option<i32>, String) {
     let dir = tempfile::tempdir().unwrap();
     let mut usher = tokio::process::Command::new(USHER);

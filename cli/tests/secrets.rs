@@ -88,7 +88,8 @@ fn text_of(key: &Value) -> String {
     key["key"].as_str().unwrap().to_owned()
 }
 
-/// Sends a request to every route with a key of every role, with an invalid key, and without any. Commands find the node's token.
+/// Sends a request to every route with a key of every role, with an invalid key, and without any. Commands find the
+/// node's token.
 #[tokio::test]
 async fn every_route_of_the_admin_listener_requires_the_role_in_the_route_table() {
     let node = TestNode::start_with(false).await;

@@ -1,7 +1,7 @@
 //! Goal: before a sale, an operator finds out whether the settings for the services of others work.
 //!
-//! Method: `usher mail check` with a mail server of others, and nodes on a machine without certificates of authorities, which the
-//! environment imitates.
+//! Method: `usher mail check` with a mail server of others, and nodes on a machine without certificates of authorities,
+//! which the environment imitates.
 
 use crate::support;
 

@@ -1,4 +1,5 @@
-//! Goal: changed payment accounts apply once every node has them, and until then the status and a metric name each difference.
+//! Goal: changed payment accounts apply once every node has them, and until then the status and a metric name each
+//! difference.
 //!
 //! Method: three nodes, of which the third has another shop name. It is the last to get a new account for all houses.
 

@@ -1,5 +1,6 @@
 //! Goal: `usher bench sale` and `usher bench on-sale` work.
-//! Method: the benchmarks at a small size. They fail by themselves if a request is refused, or if the sale is not what buyers were told.
+//! Method: the benchmarks at a small size. They fail by themselves if a request is refused, or if the sale is not what
+//! buyers were told.
 
 use serde_json::Value;
 use workload::bench::Row;
@@ -15,7 +16,8 @@ async fn signed_in_people_join_poll_reserve_and_pay() {
     assert_eq!(steps, ["join", "poll", "reserve", "pay"]);
 }
 
-/// Runs `usher bench on-sale` in the theatre, with one core node and a front. A debug build is too slow for a large photograph.
+/// Runs `usher bench on-sale` in the theatre, with one core node and a front. A debug build is too slow for a large
+/// photograph.
 async fn on_sale(options: &str) -> Value {
     let command = format!("bench on-sale --hall theatre --nodes 1 --picture-width 48 --json {options}");
     let printed = succeed(&command.split(' ').collect::<Vec<_>>()).await;

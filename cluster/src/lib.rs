@@ -1,8 +1,8 @@
-//! Placement and membership: which shard owns a section, which shard decides a buyer's orders, and which nodes vote in which
-//! Raft group.
+//! Placement and membership: which shard owns a section, which shard decides a buyer's orders, and which nodes vote in
+//! which Raft group.
 //!
-//! This crate computes decisions and never carries them out. It has no I/O, no clock and no randomness. The `catalogue` crate
-//! replicates the registry of nodes.
+//! This crate computes decisions and never carries them out. It has no I/O, no clock and no randomness. The `catalogue`
+//! crate replicates the registry of nodes.
 
 pub mod members;
 pub mod plan;

@@ -49,8 +49,8 @@ pub fn own_shards(plan: &EventPlan) -> BTreeSet<ShardId> {
     shards.chain([plan.rules.waiting_room_shard]).collect()
 }
 
-/// The shard that decides about the home of a buyer or a card: that of the section which the buyer's id selects, at the first night of a
-/// tour. One shard decides about all cards, so that their claims share few commands (ADR 0106).
+/// The shard that decides about the home of a buyer or a card: that of the section which the buyer's id selects, at the
+/// first night of a tour. One shard decides about all cards, so that their claims share few commands (ADR 0106).
 pub fn registrar(plan: &EventPlan, claimant: Claimant) -> ShardId {
     let number = match claimant {
         Claimant::Person(buyer) => hash_number(b"home", &[plan.tour_id().0.to_be_bytes(), buyer.0.to_be_bytes()]),

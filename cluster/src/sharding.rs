@@ -1,7 +1,8 @@
 //! Assigns the sections of an event to ledger shards. The assignment is made when the event is created and
 //! never changes.
 //!
-//! A large event uses one shard for each node that can lead one, because more would only make log entries smaller (ADR 0106).
+//! A large event uses one shard for each node that can lead one, because more would only make log entries smaller (ADR
+//! 0106).
 
 use std::collections::BTreeMap;
 
@@ -14,7 +15,8 @@ use crate::route::Router;
 const CAPACITY_PER_SHARD_MIN: u64 = 4_000;
 const CAPACITY_PER_SHARD_MAX: u64 = 100_000;
 
-/// The number of shards for an event of this total capacity, unless its organizer chooses another. `nodes` vote in shards.
+/// The number of shards for an event of this total capacity, unless its organizer chooses another. `nodes` vote in
+/// shards.
 pub fn default_shard_count(capacity: u64, nodes: usize) -> u16 {
     let count = (capacity / CAPACITY_PER_SHARD_MIN).min(nodes as u64);
     let count = count.max(capacity.div_ceil(CAPACITY_PER_SHARD_MAX));
@@ -34,8 +36,8 @@ pub fn alternate_leaders(shards: &mut [ShardId], placement: &Placement) {
     shards.sort_by_key(|shard| rounds[shard]);
 }
 
-/// All shards, the least loaded one first. `offset` decides among equal ones, so that events which are created at the same time use
-/// different shards.
+/// All shards, the least loaded one first. `offset` decides among equal ones, so that events which are created at the
+/// same time use different shards.
 pub fn least_loaded(router: Router, load: &BTreeMap<ShardId, u64>, offset: u64) -> Vec<ShardId> {
     let mut shards: Vec<ShardId> = router.shards().collect();
     shards.rotate_left((offset % u64::from(router.count())) as usize);
@@ -43,8 +45,9 @@ pub fn least_loaded(router: Router, load: &BTreeMap<ShardId, u64>, offset: u64) 
     shards
 }
 
-/// Deals the sections of each price zone over the shards `used`, which must not be empty, so that a buyer finds every zone at home.
-/// A zone's largest section goes first, to the shard with the least of that zone, and then with the least in total (Graham's LPT rule).
+/// Deals the sections of each price zone over the shards `used`, which must not be empty, so that a buyer finds every
+/// zone at home. A zone's largest section goes first, to the shard with the least of that zone, and then with the least
+/// in total (Graham's LPT rule).
 ///
 /// `sections`: zone and capacity of each. Returns their shards.
 pub fn assign_sections<Zone: Ord + Copy>(used: &[ShardId], sections: &[(Zone, u32)]) -> Vec<ShardId> {

@@ -1,4 +1,5 @@
-//! Consistency checks between the shards of an event. The checks are valid only while no message between the shards is in transit.
+//! Consistency checks between the shards of an event. The checks are valid only while no message between the shards is
+//! in transit.
 
 use std::collections::BTreeMap;
 
@@ -13,8 +14,8 @@ type Shards<'a> = BTreeMap<ShardId, &'a Ledger>;
 
 /// Compares the states of an event's shards, and returns a description of each contradiction.
 ///
-/// Returns `None` if the states cannot be compared yet. That is the case if a shard has not installed the event, or if a message between
-/// the shards is in transit. Messages about the number of remaining tickets (stock) are ignored.
+/// Returns `None` if the states cannot be compared yet. That is the case if a shard has not installed the event, or if
+/// a message between the shards is in transit. Messages about the number of remaining tickets (stock) are ignored.
 pub fn disagreements(ledgers: &[&Ledger], event: EventId) -> Option<Vec<String>> {
     let shards: Shards<'_> = ledgers.iter().map(|it| (it.shard, *it)).collect();
     for shard in ledgers.iter().find_map(|it| it.event(event))?.plan.shards() {
@@ -44,8 +45,9 @@ pub fn disagreements(ledgers: &[&Ledger], event: EventId) -> Option<Vec<String>>
     Some(wrong)
 }
 
-/// Checks that every ticket of a paid order is valid, and that every valid ticket belongs to a paid order. Also checks that no seat has
-/// more than one valid ticket (P1, P2). Violations are added to `wrong`. Returns `None` if a needed shard is not in `shards`.
+/// Checks that every ticket of a paid order is valid, and that every valid ticket belongs to a paid order. Also checks
+/// that no seat has more than one valid ticket (P1, P2). Violations are added to `wrong`. Returns `None` if a needed
+/// shard is not in `shards`.
 fn check_seats(ledger: &Ledger, shards: &Shards<'_>, event: EventId, wrong: &mut Vec<String>) -> Option<()> {
     for order in ledger.orders_of(event).filter(|order| order.is_paid()) {
         for ticket in order.tickets() {
@@ -89,8 +91,8 @@ fn check_seats(ledger: &Ledger, shards: &Shards<'_>, event: EventId, wrong: &mut
     Some(())
 }
 
-/// Checks that the shards agree on the data behind purchase limits (P7). All shards must record the same home shard for a buyer. A shard
-/// that enforces a limit must know the current ticket counts of the other shards.
+/// Checks that the shards agree on the data behind purchase limits (P7). All shards must record the same home shard for
+/// a buyer. A shard that enforces a limit must know the current ticket counts of the other shards.
 fn check_counts(shards: &Shards<'_>, event: EventId, wrong: &mut Vec<String>) {
     let mut homes = BTreeMap::new();
     for ledger in shards.values() {
@@ -108,8 +110,9 @@ fn check_counts(shards: &Shards<'_>, event: EventId, wrong: &mut Vec<String>) {
 
 /// Collects the ticket counts behind an event's purchase limits and promo code limits, for a consistency check.
 ///
-/// Each shard counts its own tickets and reports the count to the shard that enforces the limit. The first map has the original counts, and
-/// the second map has the reported copies. The two maps must be equal. Their keys are (enforcing shard, counter, counting shard).
+/// Each shard counts its own tickets and reports the count to the shard that enforces the limit. The first map has the
+/// original counts, and the second map has the reported copies. The two maps must be equal. Their keys are (enforcing
+/// shard, counter, counting shard).
 pub(crate) fn reported_counts(shards: &Shards<'_>, event: EventId) -> [BTreeMap<(ShardId, Counter, ShardId), u32>; 2] {
     let (mut used, mut known) = (BTreeMap::new(), BTreeMap::new());
     for (shard, ledger) in shards {

@@ -32,8 +32,8 @@ impl Ledger {
         outcome
     }
 
-    /// Executes a command. If the command is accepted, its changes are recorded in the journal and the change feed. If it is rejected, they
-    /// are discarded.
+    /// Executes a command. If the command is accepted, its changes are recorded in the journal and the change feed. If
+    /// it is rejected, they are discarded.
     pub(crate) fn run(&mut self, command: &Command, stamped: Timestamp, before: Timestamp) -> Outcome {
         let checkpoint = self.feed.checkpoint();
         let outcome = self.decide(command, stamped, before, self.clock.now);
@@ -49,8 +49,8 @@ impl Ledger {
         self.end_run(command, outcome)
     }
 
-    /// Completes the changes that the present command has made so far: blocks freed seats that are not for sale, records journal postings
-    /// and feed entries, and reports changed ticket counts.
+    /// Completes the changes that the present command has made so far: blocks freed seats that are not for sale,
+    /// records journal postings and feed entries, and reports changed ticket counts.
     pub(crate) fn complete_changes(&mut self, cause: Cause) {
         self.seats.settle();
         if !self.journal.open.is_empty() {

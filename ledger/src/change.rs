@@ -1,7 +1,7 @@
 //! The state changes that the ledger reports to read models, the event feed and the verifier.
 //!
-//! One change is reported whenever seats get a new status, and whenever an order advances in its home shard. A rejected command reports no
-//! change. The feed numbers the changes without gaps.
+//! One change is reported whenever seats get a new status, and whenever an order advances in its home shard. A rejected
+//! command reports no change. The feed numbers the changes without gaps.
 
 use crate::Money;
 use crate::command::CloseReason;
@@ -22,7 +22,8 @@ pub struct SeatChange {
     pub seats: LegSeats,
 }
 
-/// A change of the ledger's state, as reported in the feed. Each variant has a permanent number: see [`Change::number`].
+/// A change of the ledger's state, as reported in the feed. Each variant has a permanent number: see
+/// [`Change::number`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Change {
     EventInstalled {
@@ -57,13 +58,14 @@ pub enum Change {
         order: OrderRef,
         until: Timestamp,
     },
-    /// The order's hold has a new deadline: it was extended after an outage or by the box office, or shortened because its event ends
-    /// earlier.
+    /// The order's hold has a new deadline: it was extended after an outage or by the box office, or shortened because
+    /// its event ends earlier.
     OrderExtended {
         order: OrderRef,
         until: Timestamp,
     },
-    /// A payment has started: the order's seats are now held without a deadline, and the provider is to authorize the amount.
+    /// A payment has started: the order's seats are now held without a deadline, and the provider is to authorize the
+    /// amount.
     PaymentStarted {
         order: OrderRef,
         /// Number of the payment attempt, from 1.
@@ -80,7 +82,8 @@ pub enum Change {
         order: OrderRef,
         attempt: u8,
     },
-    /// The order has reached its commit point, at which the sale is decided. All of its seats count as sold from now on.
+    /// The order has reached its commit point, at which the sale is decided. All of its seats count as sold from now
+    /// on.
     OrderCommitted {
         order: OrderRef,
     },
@@ -113,7 +116,8 @@ pub enum Change {
     SeatsFreed(SeatChange),
     /// Sold -> available; the tickets are void.
     SaleRevoked(SeatChange),
-    /// The payment waits for an action of the buyer, such as a confirmation with their bank, before it can be authorized.
+    /// The payment waits for an action of the buyer, such as a confirmation with their bank, before it can be
+    /// authorized.
     BuyerMustAct {
         order: OrderRef,
         until: Timestamp,
@@ -143,7 +147,8 @@ pub enum Change {
         ticket: TicketId,
         revision: u16,
     },
-    /// A ticket that another system has sold was imported or updated. The import can make the ticket valid or invalid for entry.
+    /// A ticket that another system has sold was imported or updated. The import can make the ticket valid or invalid
+    /// for entry.
     TicketImported {
         event: EventId,
         ticket: TicketId,
@@ -167,8 +172,8 @@ pub enum Change {
         seat: SeatChange,
         ordinal: u8,
     },
-    /// A ticket that was listed for resale has been bought, so the seller's ticket is void. This change does not alter the status of the
-    /// seat.
+    /// A ticket that was listed for resale has been bought, so the seller's ticket is void. This change does not alter
+    /// the status of the seat.
     TicketResold {
         seat: SeatChange,
         ordinal: u8,
@@ -181,8 +186,8 @@ pub enum Change {
         /// The new holder; `None` below cluster version 5.
         holder: Option<BuyerId>,
     },
-    /// An order was paid, or its tickets, payments, postings or invoices have changed afterwards. This variant and all later ones
-    /// need at least cluster version 5.
+    /// An order was paid, or its tickets, payments, postings or invoices have changed afterwards. This variant and all
+    /// later ones need at least cluster version 5.
     OrderBooked(Box<Booking>),
     /// The provider has not carried out a refund.
     RefundFailed {
@@ -196,21 +201,22 @@ pub enum Change {
         /// The change of the buyer's credit in minor units; negative if the order has taken from it.
         amount: i64,
     },
-    /// The holder has offered to transfer a ticket to another person, or has cancelled the offer. In the latter case `offer` is
-    /// `None`.
+    /// The holder has offered to transfer a ticket to another person, or has cancelled the offer. In the latter case
+    /// `offer` is `None`.
     TicketOffered {
         event: EventId,
         ticket: TicketId,
         offer: Option<TicketOffer>,
     },
-    /// A door's request to undo a scan has arrived before the scan itself. The scan is recorded as undone, so it will not count when it
-    /// arrives.
+    /// A door's request to undo a scan has arrived before the scan itself. The scan is recorded as undone, so it will
+    /// not count when it arrives.
     ScanPrecluded {
         event: EventId,
         ticket: TicketId,
         scan: RecordedScan,
     },
-    /// The names, answers or email address of an order were corrected in the store for personal data. From cluster version 6 on.
+    /// The names, answers or email address of an order were corrected in the store for personal data. From cluster
+    /// version 6 on.
     OrderCorrected {
         order: OrderRef,
     },

@@ -1,7 +1,7 @@
 //! Counts of recent online checkouts, for the live page of a sale (ADR 0158).
 //!
-//! They are not replicated state: every replica counts the entries that it applies, and one that was restored from a snapshot has counts
-//! only from then on.
+//! They are not replicated state: every replica counts the entries that it applies, and one that was restored from a
+//! snapshot has counts only from then on.
 
 use std::collections::{BTreeMap, VecDeque};
 

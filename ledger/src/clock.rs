@@ -24,12 +24,14 @@ pub struct Rewind {
 }
 
 impl Rewind {
-    /// Moves the deadline `until` back with the clock, so that the same time is left. A deadline that had passed stays passed.
+    /// Moves the deadline `until` back with the clock, so that the same time is left. A deadline that had passed stays
+    /// passed.
     pub fn keep_remaining(self, until: Timestamp) -> Timestamp {
         until.min(self.to.plus_ms(until.since_ms(self.from)))
     }
 
-    /// Shortens the deadline `until` after the clock was set back, so that it is at most `duration_ms` after the clock's new time.
+    /// Shortens the deadline `until` after the clock was set back, so that it is at most `duration_ms` after the
+    /// clock's new time.
     pub fn limit(self, until: Timestamp, duration_ms: u64) -> Timestamp {
         until.min(self.to.plus_ms(duration_ms))
     }

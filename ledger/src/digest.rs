@@ -103,8 +103,8 @@ impl Digest {
         self.put_u64(count);
     }
 
-    /// Adds a table to the state digest like [`Self::put_all`], but adds nothing if the table is empty. Replicas that run an older release
-    /// without this table then compute the same digest.
+    /// Adds a table to the state digest like [`Self::put_all`], but adds nothing if the table is empty. Replicas that
+    /// run an older release without this table then compute the same digest.
     pub(crate) fn put_unless_empty(&mut self, name: &str, entries: impl IntoIterator<Item: Hash>) {
         let mut entries = entries.into_iter().peekable();
         if entries.peek().is_some() {

@@ -1,8 +1,8 @@
 //! The index of all deadlines of a shard, sorted by time (P5).
 //!
-//! The `Tick` command handles passed deadlines in the order (time, kind, id), so all replicas handle the same deadlines. The code that adds
-//! a deadline also removes it when it is no longer needed. It is harmless to handle a deadline late, because each decision compares the
-//! relevant deadline with the clock again.
+//! The `Tick` command handles passed deadlines in the order (time, kind, id), so all replicas handle the same
+//! deadlines. The code that adds a deadline also removes it when it is no longer needed. It is harmless to handle a
+//! deadline late, because each decision compares the relevant deadline with the clock again.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,8 @@ use crate::ids::{EventId, LegKey, OrderId, PackedId, TicketId, Timestamp};
 /// The kind of a deadline, with the id of the object to which it belongs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Due {
-    /// A deadline of an order: its hold expires, or it has waited too long for its seats to be pinned or for its payment.
+    /// A deadline of an order: its hold expires, or it has waited too long for its seats to be pinned or for its
+    /// payment.
     Order(OrderId),
     /// The expiry of seats that this shard holds for an order whose home is another shard.
     Leg(LegKey),
@@ -28,8 +29,8 @@ pub struct DueIndex {
     entries: BTreeSet<Entry>,
 }
 
-/// An entry of the deadline index: a timestamp and the [`Due`] item that is due at that time. The pair is packed to save memory, because
-/// every hold has an entry. Entries sort in the same order as the unpacked pairs.
+/// An entry of the deadline index: a timestamp and the [`Due`] item that is due at that time. The pair is packed to
+/// save memory, because every hold has an entry. Entries sort in the same order as the unpacked pairs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Entry {
     at: u64,
@@ -74,7 +75,8 @@ impl Entry {
 }
 
 impl DueIndex {
-    /// Adds the deadline `due` at the time `at` to the index. Adding the same deadline with the same time again has no effect.
+    /// Adds the deadline `due` at the time `at` to the index. Adding the same deadline with the same time again has no
+    /// effect.
     pub fn set(&mut self, at: Timestamp, due: Due) {
         self.entries.insert(Entry::new(at, due));
     }
@@ -119,8 +121,8 @@ impl DueIndex {
 mod tests {
     use super::*;
 
-    /// Goal: the index of deadlines stores its entries in a compact form, but returns them unchanged. They are sorted by timestamp, and
-    /// then by their [`Due`] value.
+    /// Goal: the index of deadlines stores its entries in a compact form, but returns them unchanged. They are sorted
+    /// by timestamp, and then by their [`Due`] value.
     #[test]
     fn packed_entries_sort_by_timestamp_and_then_as_due_does() {
         let ids = [0u128, 1, u128::from(u64::MAX), 1 << 64, u128::MAX];

@@ -1,5 +1,5 @@
-//! Example values for the tests and benchmarks of this crate and other crates. When an event's plan gets a new field, its default value for
-//! tests is set only here.
+//! Example values for the tests and benchmarks of this crate and other crates. When an event's plan gets a new field,
+//! its default value for tests is set only here.
 
 use crate::Money;
 use crate::events::{AfterSale, EventPlan, EventRules, Grid, Layout, Sale, SectionPlan};

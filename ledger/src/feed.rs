@@ -18,8 +18,8 @@ pub(crate) struct Feed {
     buffering: bool,
 }
 
-/// A saved position in the change feed. [`Feed::roll_back`] discards all changes that were recorded after it. It is unrelated to the
-/// checkpoints at which replicas hash their state.
+/// A saved position in the change feed. [`Feed::roll_back`] discards all changes that were recorded after it. It is
+/// unrelated to the checkpoints at which replicas hash their state.
 #[derive(Clone, Copy)]
 pub(crate) struct Checkpoint {
     recorded: u64,
@@ -75,8 +75,8 @@ impl Feed {
         }
     }
 
-    /// Discards the changes that were recorded in the feed after the saved feed position `checkpoint`. Also empties `seat_changes`, the
-    /// list of changes that were not recorded yet.
+    /// Discards the changes that were recorded in the feed after the saved feed position `checkpoint`. Also empties
+    /// `seat_changes`, the list of changes that were not recorded yet.
     pub(crate) fn roll_back(&mut self, checkpoint: Checkpoint, seat_changes: &mut Vec<Change>) {
         seat_changes.clear();
         self.recorded = checkpoint.recorded;

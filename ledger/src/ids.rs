@@ -38,8 +38,8 @@ pub struct BuyerId(pub u128);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct IssuerId(pub u128);
 
-/// The id of a card or another means of payment: a keyed hash of the fingerprint that the payment provider reports for it. Buyers who pay
-/// with the same card have the same id.
+/// The id of a card or another means of payment: a keyed hash of the fingerprint that the payment provider reports for
+/// it. Buyers who pay with the same card have the same id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Instrument(pub u64);
 
@@ -50,7 +50,8 @@ pub struct SourceId(pub u32);
 impl SourceId {
     pub const NONE: Self = Self(0);
 
-    /// The id of the source with this name: its FNV-1a hash, and never 0. Orders store the result, so the function must not change.
+    /// The id of the source with this name: its FNV-1a hash, and never 0. Orders store the result, so the function must
+    /// not change.
     pub fn of(name: &str) -> Self {
         let add = |hash: u32, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
         Self(name.bytes().fold(0x811c_9dc5, add).max(1))
@@ -63,8 +64,8 @@ impl SourceId {
     }
 }
 
-/// Hashes the id of an order's source for the state digest that replicas compare. `NONE` adds nothing to the hash, so that replicas of
-/// older releases, which do not store sources, compute the same digest.
+/// Hashes the id of an order's source for the state digest that replicas compare. `NONE` adds nothing to the hash, so
+/// that replicas of older releases, which do not store sources, compute the same digest.
 impl Hash for SourceId {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let Self(hash) = self;
@@ -144,8 +145,8 @@ fn shard_of(uuid: u128) -> ShardId {
 }
 
 impl OrderId {
-    /// Builds the id of an order whose home is `shard`. The id also contains 110 bits of the caller's value `chosen`, which distinguish it
-    /// from other order ids.
+    /// Builds the id of an order whose home is `shard`. The id also contains 110 bits of the caller's value `chosen`,
+    /// which distinguish it from other order ids.
     pub fn new(shard: ShardId, chosen: u128) -> Self {
         Self(uuid_v8(shard, (chosen >> 64) as u64 & (u64::MAX >> 16), chosen as u64))
     }
@@ -157,8 +158,8 @@ impl OrderId {
 }
 
 impl TicketId {
-    /// Creates the id of a ticket whose seat belongs to `shard`. The id contains the shard's number and 110 bits of `chosen`, which make it
-    /// unique.
+    /// Creates the id of a ticket whose seat belongs to `shard`. The id contains the shard's number and 110 bits of
+    /// `chosen`, which make it unique.
     pub fn new(shard: ShardId, chosen: u128) -> Self {
         Self(uuid_v8(shard, (chosen >> 64) as u64 & (u64::MAX >> 16), chosen as u64))
     }

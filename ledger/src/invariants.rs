@@ -1,7 +1,8 @@
 //! Checks of the ledger's invariants. Each check is a function that is named after its invariant.
 //!
-//! Debug builds and the simulator run the checks after every command while the ledger is small. Once it has `SMALL_ENTRIES` entries, they
-//! run the checks only after every `LARGE_INTERVAL` commands. A violation stops the replica, so that it cannot act on a corrupt state.
+//! Debug builds and the simulator run the checks after every command while the ledger is small. Once it has
+//! `SMALL_ENTRIES` entries, they run the checks only after every `LARGE_INTERVAL` commands. A violation stops the
+//! replica, so that it cannot act on a corrupt state.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +17,8 @@ use crate::quotas::VoucherUses;
 use crate::seats::{LegState, SeatStatus, Section, TicketState};
 use crate::state::Ledger;
 
-/// A ledger with fewer entries (orders, buyers, payments and legs) than this has its invariants checked after every command.
+/// A ledger with fewer entries (orders, buyers, payments and legs) than this has its invariants checked after every
+/// command.
 const SMALL_ENTRIES: usize = 2_000;
 /// Number of commands between two checks of the invariants, once the ledger has at least [`SMALL_ENTRIES`] entries.
 const LARGE_INTERVAL: u64 = 1_024;
@@ -110,7 +112,8 @@ impl Ledger {
         Self::INVARIANTS.iter().try_for_each(|check| check(self))
     }
 
-    /// Checks all invariants after every command while the state is small, and otherwise after every `LARGE_INTERVAL` commands.
+    /// Checks all invariants after every command while the state is small, and otherwise after every `LARGE_INTERVAL`
+    /// commands.
     pub(crate) fn check_invariants_sampled(&self) {
         let size = self.orders.len() + self.buyers.len() + self.payments.len() + self.seats.legs_count();
         let due = size < SMALL_ENTRIES || self.applied.is_multiple_of(LARGE_INTERVAL);
@@ -126,10 +129,10 @@ impl Ledger {
 
     /// Checks two invariants of the tables that store one list for each order or for each event:
     ///
-    /// - The order or event to which a list belongs exists. Lists are archived with their order or event, so an orphaned list would stay in
-    ///   the shard forever.
-    /// - A table is empty until the cluster has reached the version that introduced the table, because replicas of older releases do not
-    ///   have it.
+    /// - The order or event to which a list belongs exists. Lists are archived with their order or event, so an
+    ///   orphaned list would stay in the shard forever.
+    /// - A table is empty until the cluster has reached the version that introduced the table, because replicas of
+    ///   older releases do not have it.
     fn a_list_has_its_owner_and_version(&self) -> Check {
         let table = self.table_with_stray_list();
         require(
@@ -173,7 +176,8 @@ impl Ledger {
         Ok(())
     }
 
-    /// Number of places that a section can still sell according to the fullest of its capacity pools; `u32::MAX` if it has no pools.
+    /// Number of places that a section can still sell according to the fullest of its capacity pools; `u32::MAX` if it
+    /// has no pools.
     fn left_in_pools(&self, plan: &EventPlan, section: SectionNo) -> u32 {
         let pools = |section| plan.area(section).map_or(&[][..], |area| &area.pools);
         let left = |pool: &CapacityPool| {
@@ -254,8 +258,8 @@ impl Ledger {
         })
     }
 
-    /// Checks that every taken seat belongs to exactly one leg. For each section, the numbers of held, pinned and sold seats in all legs
-    /// must equal the section's own counters.
+    /// Checks that every taken seat belongs to exactly one leg. For each section, the numbers of held, pinned and sold
+    /// seats in all legs must equal the section's own counters.
     fn a_held_or_pinned_or_sold_seat_belongs_to_exactly_one_leg(&self) -> Check {
         let mut taken: BTreeMap<SectionKey, [u32; 3]> = BTreeMap::new();
         for leg in self.seats.legs() {

@@ -5,13 +5,13 @@
 //! any point. Deliberately absent are async code, clocks, randomness, floats, iteration in hash order,
 //! encoding and I/O. Time and randomness arrive as data in the [`Stamp`].
 //!
-//! Files in this folder hold plain data types and collections. A folder holds the state of one area together with the `impl Ledger`
-//! blocks of the commands that change it. `xtask/tests/ledger_hooks.rs` reads the three tables below.
+//! Files in this folder hold plain data types and collections. A folder holds the state of one area together with the
+//! `impl Ledger` blocks of the commands that change it. `xtask/tests/ledger_hooks.rs` reads the three tables below.
 //!
 //! # Core
 //!
-//! It stores and reads the plain values that side features keep in plans, commands and orders. It never calls a side feature, and
-//! never touches its tables.
+//! It stores and reads the plain values that side features keep in plans, commands and orders. It never calls a side
+//! feature, and never touches its tables.
 //!
 //! | promise | where |
 //! |---|---|

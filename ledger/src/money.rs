@@ -7,9 +7,10 @@ use std::ops::{Add, AddAssign, Sub, SubAssign};
 
 /// An amount in the minor units of an event's currency: `Money(1250)` is €12.50, or ¥1,250.
 ///
-/// No operation wraps around. A sum above `u64::MAX` or a difference below zero is a defect of the caller, so `+`, `-` and
-/// [`Self::times`] panic in tests and in the simulator. A production build stops at the limit instead, because a panic in `apply`
-/// would halt the shard on every replica. Where a limit can be reached legitimately, call a `checked_` or `saturating_` method.
+/// No operation wraps around. A sum above `u64::MAX` or a difference below zero is a defect of the caller, so `+`, `-`
+/// and [`Self::times`] panic in tests and in the simulator. A production build stops at the limit instead, because a
+/// panic in `apply` would halt the shard on every replica. Where a limit can be reached legitimately, call a `checked_`
+/// or `saturating_` method.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Money(pub u64);
 
@@ -128,8 +129,8 @@ impl fmt::Debug for Money {
     }
 }
 
-/// Hashes an amount exactly like a `u64`, and a list of amounts exactly like a list of `u64`. This keeps the digest of the ledger's state
-/// the same on replicas of all releases.
+/// Hashes an amount exactly like a `u64`, and a list of amounts exactly like a list of `u64`. This keeps the digest of
+/// the ledger's state the same on replicas of all releases.
 impl Hash for Money {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.0.hash(state);

@@ -1,4 +1,5 @@
-//! Data types that commands, messages and outcomes share: an order's requested seats, its held seats, and the reason for its end.
+//! Data types that commands, messages and outcomes share: an order's requested seats, its held seats, and the reason
+//! for its end.
 //!
 //! The module is private. [`crate::command`] and [`crate::outcome`] re-export the types.
 
@@ -29,8 +30,8 @@ pub enum Want {
         /// The sections to search, the preferred one first; all in the leg's shard.
         sections: Vec<SectionNo>,
         count: u8,
-        /// Whether one of the requested seats must be suitable for a wheelchair user. The remaining seats are then for that person's
-        /// companions.
+        /// Whether one of the requested seats must be suitable for a wheelchair user. The remaining seats are then for
+        /// that person's companions.
         accessible: bool,
     },
 }
@@ -63,13 +64,13 @@ pub struct HoldLeg {
     pub want: Want,
     /// Deadline of the hold, set by the home shard.
     pub until: Timestamp,
-    /// Number of the sale phase in which the buyer reserves; 0 for none. A phase can be limited to a share of the seats, and the hold must
-    /// not exceed that share.
+    /// Number of the sale phase in which the buyer reserves; 0 for none. A phase can be limited to a share of the
+    /// seats, and the hold must not exceed that share.
     pub phase: u8,
 }
 
-/// Hashes a hold request for the state digest that replicas compare. The field `phase` is not hashed if it is 0, so that replicas of older
-/// releases, which lack that field, compute the same digest.
+/// Hashes a hold request for the state digest that replicas compare. The field `phase` is not hashed if it is 0, so
+/// that replicas of older releases, which lack that field, compute the same digest.
 impl Hash for HoldLeg {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let Self {
@@ -125,7 +126,8 @@ pub enum CloseReason {
     Cancelled,
     /// The hold reached its deadline.
     Expired,
-    /// The payment was declined, and the buyer cannot try again: the order's deadline had passed, or no payment attempt was left.
+    /// The payment was declined, and the buyer cannot try again: the order's deadline had passed, or no payment attempt
+    /// was left.
     Declined,
     /// The outcome of the payment stayed unknown, and the payment was cancelled.
     PaymentCancelled,
@@ -144,18 +146,18 @@ pub struct OpenOrder {
     pub buyer: BuyerId,
     /// The buyer's pass, verified by the API server; required if the event has a waiting room.
     pub pass: Option<QueuePass>,
-    /// The requested seats, normally with at most one leg per section. From cluster version 5 on, a box office order can have several legs
-    /// with numbered seats in the same section.
+    /// The requested seats, normally with at most one leg per section. From cluster version 5 on, a box office order
+    /// can have several legs with numbered seats in the same section.
     pub legs: Vec<LegWant>,
-    /// An unpaid order of the same buyer that the new order replaces. It ends only if the new order is opened. Supported from cluster
-    /// version 4 on.
+    /// An unpaid order of the same buyer that the new order replaces. It ends only if the new order is opened.
+    /// Supported from cluster version 4 on.
     pub instead_of: Option<OrderId>,
     /// The promo code to apply, verified by the API server. From cluster version 4 on.
     pub voucher: Option<VoucherCode>,
     /// The terms of a box office order; `None` if the buyer orders online. From cluster version 4 on.
     pub office: Option<OfficeOrder>,
-    /// The link or campaign through which the buyer has come. If the request is repeated, the value from the first request stays. Supported
-    /// from cluster version 6 on.
+    /// The link or campaign through which the buyer has come. If the request is repeated, the value from the first
+    /// request stays. Supported from cluster version 6 on.
     pub source: SourceId,
 }
 
@@ -166,25 +168,26 @@ impl OpenOrder {
     }
 }
 
-/// The terms of an order that the box office opens. Such an order needs no pass from the waiting room, and the limits per buyer do not
-/// apply to it.
+/// The terms of an order that the box office opens. Such an order needs no pass from the waiting room, and the limits
+/// per buyer do not apply to it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct OfficeOrder {
     /// Until when the seats are kept.
     pub until: Timestamp,
-    /// The ticket type of each place, if the box office has already chosen the types (ADR 0113). Otherwise, and below cluster version 5,
-    /// the list is empty.
+    /// The ticket type of each place, if the box office has already chosen the types (ADR 0113). Otherwise, and below
+    /// cluster version 5, the list is empty.
     ///
-    /// If the list is not empty and [`OpenOrder::instead_of`] is set, `instead_of` must name a held or expired reservation. The new order
-    /// then keeps the prices of that reservation.
+    /// If the list is not empty and [`OpenOrder::instead_of`] is set, `instead_of` must name a held or expired
+    /// reservation. The new order then keeps the prices of that reservation.
     pub types: Vec<u8>,
-    /// Mask of the places in `types` that are complimentary; bit 0 is the first one. An order with such places cannot have a voucher.
+    /// Mask of the places in `types` that are complimentary; bit 0 is the first one. An order with such places cannot
+    /// have a voucher.
     pub complimentary: PlaceMask,
 }
 
 impl OfficeOrder {
-    /// Creates the terms of a box office order that holds its seats until the time `until`. All tickets have the default ticket type, and
-    /// none is complimentary.
+    /// Creates the terms of a box office order that holds its seats until the time `until`. All tickets have the
+    /// default ticket type, and none is complimentary.
     pub fn until(until: Timestamp) -> Self {
         Self {
             until,
@@ -201,27 +204,28 @@ pub struct QueuePass {
     pub index: u64,
     /// End of the pass. The API server computes it from the time of admission.
     pub until: Timestamp,
-    /// Whether everyone in the waiting room has been admitted. If so, a buyer whose time for reserving has run out can start again with
-    /// this pass.
+    /// Whether everyone in the waiting room has been admitted. If so, a buyer whose time for reserving has run out can
+    /// start again with this pass.
     pub nobody_waits: bool,
 }
 
 impl QueuePass {
     const INDEX_BITS: u32 = 24;
 
-    /// Combines a sale phase's number and a buyer's index in that phase's waiting room into one value for [`Self::index`]. Phase 0 stands
-    /// for the event's own waiting room.
+    /// Combines a sale phase's number and a buyer's index in that phase's waiting room into one value for
+    /// [`Self::index`]. Phase 0 stands for the event's own waiting room.
     pub fn index_in(phase: u8, index: u64) -> u64 {
         u64::from(phase) << Self::INDEX_BITS | index
     }
 
-    /// Splits a pass's index into the number of the phase and the index in its waiting room: the reverse of [`Self::index_in`].
+    /// Splits a pass's index into the number of the phase and the index in its waiting room: the reverse of
+    /// [`Self::index_in`].
     pub fn phase_and_index(index: u64) -> (u8, u64) {
         ((index >> Self::INDEX_BITS) as u8, index % (1 << Self::INDEX_BITS))
     }
 
-    /// The number of the sale phase whose waiting room has issued the queue pass. It is 0 if there is no pass, or if the pass is from the
-    /// event's own waiting room.
+    /// The number of the sale phase whose waiting room has issued the queue pass. It is 0 if there is no pass, or if
+    /// the pass is from the event's own waiting room.
     pub fn phase_of(pass: Option<Self>) -> u8 {
         pass.map_or(0, |pass| Self::phase_and_index(pass.index).0)
     }

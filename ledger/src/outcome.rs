@@ -40,7 +40,8 @@ pub enum Acceptance {
     /// The event is installed, in this version or a newer one.
     EventInstalled,
     QueueJoined {
-        /// The [number](crate::queue::Entry::to_number) of each buyer's entry in the roster, in the order of the command.
+        /// The [number](crate::queue::Entry::to_number) of each buyer's entry in the roster, in the order of the
+        /// command.
         indexes: Vec<u64>,
     },
     /// The order is open. Its legs must be held before `until`.
@@ -52,8 +53,8 @@ pub enum Acceptance {
         until: Timestamp,
         legs: Vec<HeldLeg>,
     },
-    /// The order is refused because requested seats are taken. The shard remembers the refusal, so that a repetition of the request gets
-    /// the same answer even if the seats have become available.
+    /// The order is refused because requested seats are taken. The shard remembers the refusal, so that a repetition of
+    /// the request gets the same answer even if the seats have become available.
     OrderRefused(Rejection),
     LegHeld(HeldLeg),
     /// This leg is refused for good. The refusal is remembered, because several API servers may request the
@@ -78,7 +79,8 @@ pub enum Acceptance {
         holds: u32,
         by_ms: u64,
     },
-    /// The ledger's clock was set back to the time of this log entry. If the clock was not ahead of that time, nothing has changed.
+    /// The ledger's clock was set back to the time of this log entry. If the clock was not ahead of that time, nothing
+    /// has changed.
     ClockReset,
     /// The shard now applies the rules of this cluster version.
     VersionSet {
@@ -92,8 +94,8 @@ pub enum Acceptance {
         /// The result of each scan, in the order of the command.
         results: Vec<ScanResult>,
     },
-    /// A command about one ticket, such as a transfer or a resale listing, was accepted. `revision` is the version number that the ticket's
-    /// code has after the command.
+    /// A command about one ticket, such as a transfer or a resale listing, was accepted. `revision` is the version
+    /// number that the ticket's code has after the command.
     TicketRenewed {
         revision: u16,
     },
@@ -101,8 +103,8 @@ pub enum Acceptance {
     EventUnsealed,
     EventDropped,
     EventRestoring {
-        /// Number of pieces of an archived event that the shard has received for a restore. This is also the index of the piece to send
-        /// next. The event is restored when the shard has all pieces.
+        /// Number of pieces of an archived event that the shard has received for a restore. This is also the index of
+        /// the piece to send next. The event is restored when the shard has all pieces.
         received: u32,
     },
     HomesClaimed {
@@ -115,8 +117,8 @@ pub enum Acceptance {
     },
 }
 
-/// The reason why the ledger has refused a command. A refused command changes nothing. The variants are listed in the order in which the
-/// ledger checks for them.
+/// The reason why the ledger has refused a command. A refused command changes nothing. The variants are listed in the
+/// order in which the ledger checks for them.
 ///
 /// Each variant has a permanent number: see [`Rejection::number`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, thiserror::Error)]
@@ -126,8 +128,8 @@ pub enum Rejection {
     Malformed,
     #[error("no such event")]
     EventUnknown,
-    /// The event is already installed with different sections, or the same version of its rules is already installed with different
-    /// content.
+    /// The event is already installed with different sections, or the same version of its rules is already installed
+    /// with different content.
     #[error("this event exists with other content")]
     EventExistsWithDifferentContent,
     #[error("the event's plan breaks a limit")]
@@ -148,7 +150,8 @@ pub enum Rejection {
     /// Too many messages to another shard are unacknowledged.
     #[error("the shard is catching up")]
     Overloaded,
-    /// The command was sent to the wrong shard: the order has another home shard, or the event's waiting room is in another shard.
+    /// The command was sent to the wrong shard: the order has another home shard, or the event's waiting room is in
+    /// another shard.
     #[error("this order belongs to another shard")]
     WrongShard,
     #[error("this order exists with other content")]
@@ -215,7 +218,8 @@ pub enum Rejection {
     LegEnded,
     #[error("no such leg")]
     LegUnknown,
-    /// The delivered messages from another shard are refused, because earlier messages from that shard have not arrived.
+    /// The delivered messages from another shard are refused, because earlier messages from that shard have not
+    /// arrived.
     #[error("expected message {expected}")]
     DeliveryGap { expected: u64 },
     /// A newer version of the event's rules is installed.
@@ -227,13 +231,14 @@ pub enum Rejection {
     /// The order has no such ticket.
     #[error("no such ticket")]
     TicketUnknown,
-    /// The draw cannot take place yet, because the waiting room's roster is still open. The roster closes when the sale opens.
+    /// The draw cannot take place yet, because the waiting room's roster is still open. The roster closes when the sale
+    /// opens.
     #[error("the roster is still open")]
     RosterOpen,
     #[error("the draw is decided by round {expected}")]
     BeaconRoundWrong { expected: u64 },
-    /// By the ledger's clock, the public randomness beacon has not yet published the round that the draw uses. The command succeeds if it
-    /// is repeated later.
+    /// By the ledger's clock, the public randomness beacon has not yet published the round that the draw uses. The
+    /// command succeeds if it is repeated later.
     #[error("this round has not been published yet")]
     BeaconRoundEarly,
     #[error("this is not the beacon's value for the round")]
@@ -263,7 +268,8 @@ pub enum Rejection {
     VoucherUnknown,
     #[error("the voucher is not valid now")]
     VoucherOver,
-    /// The promo code has too few uses left. Each ticket takes one use, including the tickets of orders that are not paid yet.
+    /// The promo code has too few uses left. Each ticket takes one use, including the tickets of orders that are not
+    /// paid yet.
     #[error("the voucher is good for {left} more tickets")]
     VoucherUsedUp { left: u32 },
     #[error("the voucher is not for these seats")]
@@ -284,8 +290,8 @@ pub enum Rejection {
     ReturnsEnded,
     #[error("somebody is buying the seat")]
     TicketBeingBought,
-    /// The seats can be bought only with a particular promo code. Either they are set aside for holders of that code, or they were reserved
-    /// with it before the public sale opened.
+    /// The seats can be bought only with a particular promo code. Either they are set aside for holders of that code,
+    /// or they were reserved with it before the public sale opened.
     #[error("the seats need the voucher with which they were reserved")]
     VoucherNeeded,
     #[error("the amount is higher than {max}")]
@@ -297,54 +303,56 @@ pub enum Rejection {
     PaymentDisputed,
     #[error("nothing is owed for this order")]
     NothingOwed,
-    /// The event accepts no changes, because it is being archived. The command can be repeated after the archiving was called off, or after
-    /// the event was restored from the archive.
+    /// The event accepts no changes, because it is being archived. The command can be repeated after the archiving was
+    /// called off, or after the event was restored from the archive.
     #[error("the event is being archived")]
     EventSealed,
-    /// The command is outdated: it belongs to a different attempt to archive the event, or the present attempt is not at the stage that the
-    /// command expects.
+    /// The command is outdated: it belongs to a different attempt to archive the event, or the present attempt is not
+    /// at the stage that the command expects.
     #[error("the seal is stale")]
     SealStale,
-    /// The shard does not know the order. However, the shard has archived some events, so the order may be a paid order of an archived
-    /// event.
+    /// The shard does not know the order. However, the shard has archived some events, so the order may be a paid order
+    /// of an archived event.
     #[error("the order may be in the archive")]
     OrderMayBeArchived,
-    /// Another transaction is changing the same order or ticket, or another shard has not answered in time. The command may succeed if it
-    /// is repeated.
+    /// Another transaction is changing the same order or ticket, or another shard has not answered in time. The command
+    /// may succeed if it is repeated.
     #[error("another change is under way")]
     Busy,
-    /// The shard is closed for a repair: it was restored from a copy, which is being compared with the other shards. A repeat
-    /// succeeds afterwards.
+    /// The shard is closed for a repair: it was restored from a copy, which is being compared with the other shards. A
+    /// repeat succeeds afterwards.
     #[error("the shard is being repaired")]
     Repairing,
-    /// The order has too many partial refunds, surcharges and exchanges. Each of them needs its own payment number, and an order has only a
-    /// limited range of these numbers. Below cluster version 6, `Overloaded` is returned instead.
+    /// The order has too many partial refunds, surcharges and exchanges. Each of them needs its own payment number, and
+    /// an order has only a limited range of these numbers. Below cluster version 6, `Overloaded` is returned instead.
     #[error(
         "the order has too many partial refunds and exchanges; refund or exchange all of its remaining tickets together"
     )]
     RefundsMax,
-    /// The buyer cannot reserve in this area: it is outside its sale period, closed, sold only by the box office, or hidden and not
-    /// unlocked by the buyer's promo code.
+    /// The buyer cannot reserve in this area: it is outside its sale period, closed, sold only by the box office, or
+    /// hidden and not unlocked by the buyer's promo code.
     #[error("this area is not on sale")]
     AreaNotOnSale { section: SectionNo },
-    /// The event or the order does not allow a bank transfer; see [`Ledger::check_bank_transfer`](crate::Ledger::check_bank_transfer).
+    /// The event or the order does not allow a bank transfer; see
+    /// [`Ledger::check_bank_transfer`](crate::Ledger::check_bank_transfer).
     #[error("this order cannot be paid by bank transfer")]
     BankTransferUnavailable,
     #[error("only {left} more seats can wait for a bank transfer")]
     BankTransferSeatsMax { left: u32 },
     #[error("the order waits for a bank transfer, so only the box office can change it")]
     OrderAwaitsTransfer,
-    /// No money can be paid out for the order, because the outcome of one of its captures, refunds or bank debits is still unknown. The
-    /// command may succeed if it is repeated after that outcome is known.
+    /// No money can be paid out for the order, because the outcome of one of its captures, refunds or bank debits is
+    /// still unknown. The command may succeed if it is repeated after that outcome is known.
     #[error("the order's payment is being checked, so no money can be returned for it now")]
     PaymentSuspended,
-    /// The command states how to continue after the result of a ticket ballot's draw was lost in a restore or repair. It is rejected
-    /// because this ballot's draw was not lost, or because the organizer has already made a different decision.
+    /// The command states how to continue after the result of a ticket ballot's draw was lost in a restore or repair.
+    /// It is rejected because this ballot's draw was not lost, or because the organizer has already made a different
+    /// decision.
     #[error("this ballot does not wait for a decision about its draw")]
     DrawNotLost,
-    /// The organizer has asked to repeat a ballot's published draw after a rollback, but the stored list of participants differs from the
-    /// published list. Possible causes are that registrations were lost, that the registration was reopened, or that the organizer mistyped
-    /// the list's fingerprint.
+    /// The organizer has asked to repeat a ballot's published draw after a rollback, but the stored list of
+    /// participants differs from the published list. Possible causes are that registrations were lost, that the
+    /// registration was reopened, or that the organizer mistyped the list's fingerprint.
     #[error("this is not the fingerprint of the roster that has survived")]
     DrawRosterDiffers,
     #[error("this is not the round that follows from the end of the registration")]

@@ -21,7 +21,8 @@ use crate::transaction_records::{Decided, Pending, Prepared};
 
 pub const PART_ENTRIES_MAX: usize = 1_000;
 
-/// One piece of a snapshot or slice. The numbers of the variants never change, because the digest of a staged restore contains them.
+/// One piece of a snapshot or slice. The numbers of the variants never change, because the digest of a staged restore
+/// contains them.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[repr(isize)]
 pub enum Part {
@@ -42,8 +43,9 @@ pub enum Part {
     Doors(Vec<(EventId, EventDoors)>) = 8,
     /// Records of tickets that were scanned, got a new code, or were offered, transferred or listed for resale.
     TicketRecords(Vec<TicketRecord>) = 9,
-    /// A record of the tickets that the shard had issued before the upgrade that introduced a secret key for ticket codes. The codes that
-    /// these tickets got before the upgrade stay valid. A long record is split over several parts.
+    /// A record of the tickets that the shard had issued before the upgrade that introduced a secret key for ticket
+    /// codes. The codes that these tickets got before the upgrade stay valid. A long record is split over several
+    /// parts.
     OldCodes(OldCodes) = 10,
     /// Tickets that other systems have sold.
     ImportedTickets(Vec<ImportedRecord>) = 11,
@@ -61,7 +63,8 @@ pub enum Part {
     Attempts(Vec<(OrderId, Attempt)>) = 18,
     /// The balances of store credit.
     Balances(Vec<(Account, Money)>) = 19,
-    /// The journal's postings, each with its order id. They are grouped by order, and each order's postings are listed oldest first.
+    /// The journal's postings, each with its order id. They are grouped by order, and each order's postings are listed
+    /// oldest first.
     Postings(Vec<(OrderId, Posting)>) = 20,
     /// Chargebacks and failed payments, sorted by order, each order's oldest first.
     Disputes(Vec<(OrderId, Dispute)>) = 21,
@@ -76,11 +79,12 @@ pub enum Part {
     /// One piece of an archived event whose restore has begun but is not complete.
     StagedPiece(Box<RestoreEvent>) = 26,
     Homes(Vec<(EventId, Claimant, ShardId)>) = 27,
-    /// The ticket counts that other shards have reported to this shard, which enforces purchase limits with them. Each entry has the event,
-    /// the limit's counter, the reporting shard and the number of tickets. Tickets that an unfinished transaction has reserved are listed
-    /// with the shard number 0.
+    /// The ticket counts that other shards have reported to this shard, which enforces purchase limits with them. Each
+    /// entry has the event, the limit's counter, the reporting shard and the number of tickets. Tickets that an
+    /// unfinished transaction has reserved are listed with the shard number 0.
     Counts(Vec<(EventId, Counter, ShardId, u32)>) = 28,
-    /// The number of the latest transaction that the shard has begun. The part is left out if the shard has begun no transaction.
+    /// The number of the latest transaction that the shard has begun. The part is left out if the shard has begun no
+    /// transaction.
     LastTransaction(u64) = 29,
     Pending(Vec<Pending>) = 30,
     Prepared(Vec<Prepared>) = 31,
@@ -89,8 +93,8 @@ pub enum Part {
     ClosedSince(Timestamp) = 33,
     /// Box office reservations that have expired, and are kept so that they can be renewed.
     Expired(Vec<SavedOrder>) = 34,
-    /// Hashes of the payment provider's reports about refunds that were made in its dashboard, sorted by order. They ensure that each
-    /// report is recorded only once.
+    /// Hashes of the payment provider's reports about refunds that were made in its dashboard, sorted by order. They
+    /// ensure that each report is recorded only once.
     RefundReports(Vec<(OrderId, RefundReport)>) = 35,
     /// Numbers of visits per traffic source, sorted by event.
     SourceVisits(Vec<(EventId, SourceVisits)>) = 42,
@@ -98,10 +102,12 @@ pub enum Part {
     Suspensions(Vec<(OrderId, Suspension)>) = 43,
     /// The provider's ids of Usher's refunds, sorted by order.
     RefundCalls(Vec<(OrderId, RefundCall)>) = 44,
-    /// The number of series (ranges of ticket code revisions) that the shard has skipped after restores from backups. Skipping them ensures
-    /// that a ticket code that was lost in a restore is never issued again. The part is left out if there was no restore.
+    /// The number of series (ranges of ticket code revisions) that the shard has skipped after restores from backups.
+    /// Skipping them ensures that a ticket code that was lost in a restore is never issued again. The part is left out
+    /// if there was no restore.
     SkippedSeries(u64) = 50,
-    /// For each repair of the shard, the number of the last fact in the change feed that has survived that repair, in ascending order.
+    /// For each repair of the shard, the number of the last fact in the change feed that has survived that repair, in
+    /// ascending order.
     LastFacts(Vec<u64>) = 51,
     /// The number that identifies the shard's latest restore or repair. The part is left out if there was none.
     RollbackMark(u16) = 52,
@@ -139,7 +145,8 @@ pub struct RestoreEvent {
     pub event: EventId,
     /// The number of the archiving attempt in which the event was removed from the shard.
     pub seal: u64,
-    /// The index of this piece of an archived event's data, from 0. The data is sent to a shard in several pieces to restore the event.
+    /// The index of this piece of an archived event's data, from 0. The data is sent to a shard in several pieces to
+    /// restore the event.
     pub number: u32,
     /// The total number of pieces into which the event's archived data was split in order to restore it.
     pub count: u32,
@@ -170,15 +177,16 @@ pub struct Head {
 pub struct EventPart {
     pub plan: EventPlan,
     pub seats: SavedEventSeats,
-    /// The next time at which the event's waiting room has work to do, such as admitting buyers. It is set only if the waiting room is in
-    /// this shard.
+    /// The next time at which the event's waiting room has work to do, such as admitting buyers. It is set only if the
+    /// waiting room is in this shard.
     pub waiting_room_due: Option<Timestamp>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct OutboxPart {
     pub to: ShardId,
-    /// Number of the first message in this part of an outbox. If the outbox is empty, it is the number that the next message will get.
+    /// Number of the first message in this part of an outbox. If the outbox is empty, it is the number that the next
+    /// message will get.
     pub first: u64,
     pub messages: Vec<Message>,
 }
@@ -190,7 +198,8 @@ pub(crate) trait Content: Sized {
         1
     }
 
-    /// Splits this snapshot part in two: removes the second half of its records and returns them. `None` if the part cannot be divided.
+    /// Splits this snapshot part in two: removes the second half of its records and returns them. `None` if the part
+    /// cannot be divided.
     fn split_off_half(&mut self) -> Option<Self> {
         None
     }

@@ -12,8 +12,8 @@ impl PlaceMask {
     pub const NONE: Self = Self(0);
     pub const ALL: Self = Self(u64::MAX);
 
-    /// Builds a mask that contains only `place`. If `place` is above 63, the mask is empty; such a value can only come from a damaged
-    /// snapshot.
+    /// Builds a mask that contains only `place`. If `place` is above 63, the mask is empty; such a value can only come
+    /// from a damaged snapshot.
     pub fn of(place: u8) -> Self {
         Self(1u64.checked_shl(place.into()).unwrap_or(0))
     }

@@ -38,11 +38,11 @@ pub struct Sizes {
 }
 
 impl Ledger {
-    /// The time at which the leader should next propose a `Tick`, the command that handles passed deadlines; `None` while there is no
-    /// deadline.
+    /// The time at which the leader should next propose a `Tick`, the command that handles passed deadlines; `None`
+    /// while there is no deadline.
     ///
-    /// While holds exist, the result is at most [`CLOCK_INTERVAL_MS_MAX`] after the ledger's clock. Log entries then follow each other at
-    /// least that often, so the ledger can treat a longer gap between entries as an outage.
+    /// While holds exist, the result is at most [`CLOCK_INTERVAL_MS_MAX`] after the ledger's clock. Log entries then
+    /// follow each other at least that often, so the ledger can treat a longer gap between entries as an outage.
     pub fn next_due(&self) -> Option<Timestamp> {
         let all = [self.due.next(), self.refund_due(), self.transactions.next_deadline()];
         let due = all.into_iter().flatten().min();
@@ -72,8 +72,8 @@ impl Ledger {
         shard_generation::of(self.feed_sequence())
     }
 
-    /// The time at which this shard was closed for a repair; `None` unless a repair is in progress. The time is taken from the ledger clock
-    /// of the surviving replica from which the repair has started.
+    /// The time at which this shard was closed for a repair; `None` unless a repair is in progress. The time is taken
+    /// from the ledger clock of the surviving replica from which the repair has started.
     pub fn closed_since(&self) -> Option<Timestamp> {
         self.closed_since
     }
@@ -102,8 +102,8 @@ impl Ledger {
         self.orders.get(&order)
     }
 
-    /// Returns the order `id` if it has been paid, even if it was refunded afterwards. An unknown, closed or unpaid order results in a
-    /// rejection. Below cluster version 5, the result is always the rejection `VersionOld`.
+    /// Returns the order `id` if it has been paid, even if it was refunded afterwards. An unknown, closed or unpaid
+    /// order results in a rejection. Below cluster version 5, the result is always the rejection `VersionOld`.
     pub(crate) fn paid_order(&self, id: OrderId) -> Result<&Order, Rejection> {
         if self.version < version::JOURNAL {
             return Err(Rejection::VersionOld);
@@ -119,7 +119,8 @@ impl Ledger {
         }
     }
 
-    /// The summary of an order that has ended unpaid. `None` if there is no such order, or if the ledger has already discarded its summary.
+    /// The summary of an order that has ended unpaid. `None` if there is no such order, or if the ledger has already
+    /// discarded its summary.
     pub fn closed_order(&self, order: OrderId) -> Option<&ClosedOrder> {
         self.closed.get(order)
     }
@@ -139,14 +140,14 @@ impl Ledger {
         self.orders.of_event(event, 0).map(|(_, order)| order)
     }
 
-    /// A buyer's orders for an event that are not closed; a subset of [`Self::orders_of`]. The lookup uses an index if the event has areas,
-    /// and otherwise scans all orders.
+    /// A buyer's orders for an event that are not closed; a subset of [`Self::orders_of`]. The lookup uses an index if
+    /// the event has areas, and otherwise scans all orders.
     pub fn orders_of_buyer(&self, event: EventId, buyer: BuyerId) -> Vec<&Order> {
         self.orders.of_buyer(event, buyer)
     }
 
-    /// A buyer's state at an event: how much of the purchase limit they have used, and their session. Only the buyer's home shard has this
-    /// state.
+    /// A buyer's state at an event: how much of the purchase limit they have used, and their session. Only the buyer's
+    /// home shard has this state.
     pub fn buyer(&self, event: EventId, buyer: BuyerId) -> Buyer {
         self.buyers.get(BuyerKey { event, buyer })
     }
@@ -184,8 +185,8 @@ impl Ledger {
         self.outboxes.get(to)
     }
 
-    /// The shard's outboxes, each with the id of the shard that receives its messages. Empty outboxes are included, and so is the outbox
-    /// for the shard's messages to itself.
+    /// The shard's outboxes, each with the id of the shard that receives its messages. Empty outboxes are included, and
+    /// so is the outbox for the shard's messages to itself.
     pub fn outboxes(&self) -> impl Iterator<Item = (ShardId, &Outbox)> + '_ {
         self.outboxes.iter()
     }
@@ -200,8 +201,8 @@ impl Ledger {
         self.seats.counts(event)
     }
 
-    /// The number of an event's seats in this shard by status, like [`Self::counts`], but without extras. Available capacity that several
-    /// areas share through a capacity pool is counted only once.
+    /// The number of an event's seats in this shard by status, like [`Self::counts`], but without extras. Available
+    /// capacity that several areas share through a capacity pool is counted only once.
     pub fn admission_counts(&self, event: EventId) -> Counts {
         let plan = self.event(event).map(|state| &state.plan);
         let Some(plan) = plan.filter(|plan| plan.has_areas()) else {
@@ -244,8 +245,8 @@ impl Ledger {
         self.feed.set_buffering(keep);
     }
 
-    /// Removes the buffered changes of the shard's change feed and returns them, oldest first. The last change has the number
-    /// [`Ledger::feed_sequence`].
+    /// Removes the buffered changes of the shard's change feed and returns them, oldest first. The last change has the
+    /// number [`Ledger::feed_sequence`].
     pub fn take_changes(&mut self) -> std::vec::Drain<'_, Change> {
         self.feed.drain()
     }

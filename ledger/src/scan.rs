@@ -8,7 +8,8 @@ use crate::text::Text;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ScanId(pub u64);
 
-/// Index of a door in its event's [`doors`](crate::gate::EventDoors). The same door can have different indexes in different shards.
+/// Index of a door in its event's [`doors`](crate::gate::EventDoors). The same door can have different indexes in
+/// different shards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct DoorNo(pub u8);
 
@@ -32,15 +33,16 @@ pub struct Scan {
     pub action: ScanAction,
     /// The time of the scan, by the clock of the door.
     pub at: Timestamp,
-    /// Whether the door's scanner was offline, and decided about the ticket without asking the server. The scan then only reports a
-    /// decision that was already made.
+    /// Whether the door's scanner was offline, and decided about the ticket without asking the server. The scan then
+    /// only reports a decision that was already made.
     pub is_offline: bool,
-    /// The event day to which this scan belongs, if the ticket admits its holder once a day. Earlier scans on other days are then ignored.
-    /// This field is used from cluster version 6 on.
+    /// The event day to which this scan belongs, if the ticket admits its holder once a day. Earlier scans on other
+    /// days are then ignored. This field is used from cluster version 6 on.
     pub period: Option<Period>,
 }
 
-/// The time span of one day of an event. Its bounds are compared in whole seconds, because the times of scans are stored in seconds.
+/// The time span of one day of an event. Its bounds are compared in whole seconds, because the times of scans are
+/// stored in seconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Period {
     pub from: Timestamp,
@@ -74,7 +76,8 @@ pub enum ScanAction {
 /// A ticket that another system has sold, as [`Command::ImportTickets`](crate::Command::ImportTickets) adds it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ImportedTicket {
-    /// The id of the imported ticket. It is derived from the ticket's code, so importing the same ticket twice creates no duplicate.
+    /// The id of the imported ticket. It is derived from the ticket's code, so importing the same ticket twice creates
+    /// no duplicate.
     pub id: TicketId,
     /// The ticket's code, seat and holder, encrypted.
     pub details: Vec<u8>,
@@ -134,8 +137,8 @@ impl RecordedScan {
     }
 }
 
-/// Appends a scan to a ticket's list of scans. If the list is full, its second-oldest scan is dropped, so that the ticket's first scan is
-/// always kept.
+/// Appends a scan to a ticket's list of scans. If the list is full, its second-oldest scan is dropped, so that the
+/// ticket's first scan is always kept.
 pub(crate) fn add_scan(scans: &mut Vec<RecordedScan>, scan: RecordedScan) {
     if scans.len() >= probes::limit(SCANS_PER_TICKET_MAX, 4) {
         scans.remove(1);

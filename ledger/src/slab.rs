@@ -21,8 +21,8 @@ thread_local! {
     static RECORDS_READ: Cell<u64> = const { Cell::new(0) };
 }
 
-/// The number of records that this thread has read from all slabs. Tests use it to prove that a query does not scan orders or tickets.
-/// It stays 0 without debug assertions.
+/// The number of records that this thread has read from all slabs. Tests use it to prove that a query does not scan
+/// orders or tickets. It stays 0 without debug assertions.
 pub fn records_read() -> u64 {
     RECORDS_READ.get()
 }
@@ -61,7 +61,8 @@ impl<T> Default for Slab<T> {
 }
 
 const CHUNK_RECORDS: usize = 1 << 8;
-/// Maximum number of records that one call of `visit_part` visits. Visiting this many records takes about a millisecond.
+/// Maximum number of records that one call of `visit_part` visits. Visiting this many records takes about a
+/// millisecond.
 pub const PART_RECORDS: usize = 1 << 13;
 
 impl<T: Keyed> Slab<T> {
@@ -153,14 +154,15 @@ impl<T: Keyed> Slab<T> {
         records(&self.chunks).any(wanted)
     }
 
-    /// Calls `wanted` for the records, and collects up to `limit` results that are `Some`. The order of the records can differ between
-    /// replicas, so no decision of the ledger may depend on which results are returned or on their order.
+    /// Calls `wanted` for the records, and collects up to `limit` results that are `Some`. The order of the records can
+    /// differ between replicas, so no decision of the ledger may depend on which results are returned or on their
+    /// order.
     pub fn find_some<R>(&self, limit: usize, wanted: impl FnMut(&T) -> Option<R>) -> Vec<R> {
         records(&self.chunks).filter_map(wanted).take(limit).collect()
     }
 
-    /// Calls `visit` for one batch of up to [`PART_RECORDS`] records, in no particular order. `part` is the number of the batch. Returns
-    /// `false` if there is no such batch.
+    /// Calls `visit` for one batch of up to [`PART_RECORDS`] records, in no particular order. `part` is the number of
+    /// the batch. Returns `false` if there is no such batch.
     pub fn visit_part(&self, part: usize, visit: impl FnMut(&T)) -> bool {
         let mut parts = self.chunks.chunks(PART_RECORDS / CHUNK_RECORDS);
         let part = parts.nth(part);
@@ -181,7 +183,8 @@ impl<T: Keyed> Slab<T> {
         chunks.flat_map(Arc::unwrap_or_clone).flatten()
     }
 
-    /// The heap memory that the slab uses, in bytes. Memory that the stored records have allocated themselves is not included.
+    /// The heap memory that the slab uses, in bytes. Memory that the stored records have allocated themselves is not
+    /// included.
     pub fn heap_bytes(&self) -> usize {
         let chunk = |chunk: &Chunk<T>| chunk.capacity() * size_of::<Option<T>>();
         self.chunks.iter().map(chunk).sum::<usize>()

@@ -55,7 +55,8 @@ impl SlotIndex {
         self.len += 1;
     }
 
-    /// Removes the index entry that maps `hash` to the record in `slot`. Entries that map other hashes to the same slot remain.
+    /// Removes the index entry that maps `hash` to the record in `slot`. Entries that map other hashes to the same slot
+    /// remain.
     pub fn remove(&mut self, hash: u64, slot: u32) {
         let (hash, slot_after) = (hash as u32, slot + 1);
         let mut hole = self.home(hash);
@@ -109,7 +110,8 @@ impl SlotIndex {
         if at + 1 == self.cells.len() { 0 } else { at + 1 }
     }
 
-    /// Number of steps forward from the hash table's cell `from` to its cell `to`, wrapping around at the end of the table.
+    /// Number of steps forward from the hash table's cell `from` to its cell `to`, wrapping around at the end of the
+    /// table.
     fn distance(&self, from: usize, to: usize) -> usize {
         if to >= from {
             to - from
@@ -150,8 +152,9 @@ mod tests {
     use super::*;
     use std::collections::BTreeMap;
 
-    /// Removing a slot under one hash must leave its entries under other hashes intact, even if those entries are in adjacent cells. The
-    /// ticket index relies on this, because it stores a leg's slot under the hash of each of the leg's tickets.
+    /// Removing a slot under one hash must leave its entries under other hashes intact, even if those entries are in
+    /// adjacent cells. The ticket index relies on this, because it stores a leg's slot under the hash of each of the
+    /// leg's tickets.
     #[test]
     fn a_slot_with_several_hashes_loses_only_the_one_that_is_removed() {
         let mut index = SlotIndex::default();
@@ -165,8 +168,9 @@ mod tests {
         assert!(index.is_empty());
     }
 
-    /// Goal: removing an entry from the hash index shifts the following entries, and must not lose any of them. Method: random inserts and
-    /// removals with few distinct hashes, so that entries collide. The results are compared with an ordinary map.
+    /// Goal: removing an entry from the hash index shifts the following entries, and must not lose any of them. Method:
+    /// random inserts and removals with few distinct hashes, so that entries collide. The results are compared with an
+    /// ordinary map.
     #[test]
     fn it_agrees_with_a_map_under_colliding_inserts_and_removals() {
         let (mut index, mut model) = (SlotIndex::default(), BTreeMap::new());

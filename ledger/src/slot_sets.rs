@@ -1,7 +1,7 @@
 //! Sets of slot numbers of a [`Slab`](crate::slab::Slab), one for each key, as sparse bitmaps.
 //!
-//! Neighbouring slots share a word, so an entry costs between a few bits and about 15 bytes. Slot numbers differ between replicas, so
-//! no decision may depend on their order.
+//! Neighbouring slots share a word, so an entry costs between a few bits and about 15 bytes. Slot numbers differ
+//! between replicas, so no decision may depend on their order.
 
 use std::collections::BTreeMap;
 

@@ -17,8 +17,9 @@ impl Ledger {
         std::iter::once(Part::Head(self.head())).chain(self.table_parts())
     }
 
-    /// All data that this shard has about one event (the event's slice), as parts in the order of a snapshot. [`Ledger::from_parts`] can
-    /// build a ledger from them that gives the same answers about the event. Returns `None` if the event is not installed.
+    /// All data that this shard has about one event (the event's slice), as parts in the order of a snapshot.
+    /// [`Ledger::from_parts`] can build a ledger from them that gives the same answers about the event. Returns `None`
+    /// if the event is not installed.
     pub fn event_parts(&self, event: EventId) -> Option<Vec<Part>> {
         self.events.get(&event)?;
         let mut parts = vec![Part::Head(Head {
@@ -73,7 +74,8 @@ impl Ledger {
         ledger
     }
 
-    /// Restores parts that follow the head of a snapshot or slice. Returns their values for [`Self::restore_saved_events`].
+    /// Restores parts that follow the head of a snapshot or slice. Returns their values for
+    /// [`Self::restore_saved_events`].
     pub(crate) fn add_parts(
         &mut self,
         parts: impl Iterator<Item = Part>,

@@ -10,8 +10,8 @@ use crate::outcome::Rejection;
 use crate::quotas::{Claimant, Counter};
 use crate::seats::SeatMask;
 
-/// The part of a cross-shard command that another shard carries out on behalf of the coordinator. That shard first prepares the step. Once
-/// the step is prepared, the shard must carry it out if the coordinator commits.
+/// The part of a cross-shard command that another shard carries out on behalf of the coordinator. That shard first
+/// prepares the step. Once the step is prepared, the shard must carry it out if the coordinator commits.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Step {
     /// Holds a leg of a new order.
@@ -19,14 +19,15 @@ pub enum Step {
         hold: HoldLeg,
         /// Seats that are blocked for the general sale, but that this order is allowed to hold.
         unblocked: Vec<SeatNo>,
-        /// The existing held legs whose seats the new leg may take over, each with its hold generation. Splitting an order gives its legs
-        /// new hold generations. Including the generations therefore keeps a step that was prepared before a split from being reused after
-        /// it.
+        /// The existing held legs whose seats the new leg may take over, each with its hold generation. Splitting an
+        /// order gives its legs new hold generations. Including the generations therefore keeps a step that was
+        /// prepared before a split from being reused after it.
         replaced: Vec<(LegKey, HoldGeneration)>,
     },
     /// Reassigns held seats from the legs `from` to the new legs `to`, for example when an order is split.
     Regroup { from: Vec<LegKey>, to: Vec<HoldLeg> },
-    /// Sells the seats to which existing tickets are being moved. The seats form a new leg. The deadline in `hold` is ignored.
+    /// Sells the seats to which existing tickets are being moved. The seats form a new leg. The deadline in `hold` is
+    /// ignored.
     Sell {
         hold: HoldLeg,
         /// Seats that an earlier step of the same transaction frees.
@@ -44,10 +45,12 @@ pub enum Step {
     List { order: OrderId, ticket: TicketId },
     /// Refunds the sellers whose tickets have been resold. The step runs in the home shard of the sellers' orders.
     Refund { refunds: Vec<ResaleRefund> },
-    /// Returns the buyer's old tickets as part of an exchange for new tickets. The step runs in the home shard of the old tickets' order.
+    /// Returns the buyer's old tickets as part of an exchange for new tickets. The step runs in the home shard of the
+    /// old tickets' order.
     TradeIn(Box<ExchangeTickets>),
-    /// Reserves up to `tickets` tickets against purchase limits per person, card or promo code. `limits` lists the counters, each with its
-    /// maximum. The counter that is closest to its maximum determines how many tickets are granted.
+    /// Reserves up to `tickets` tickets against purchase limits per person, card or promo code. `limits` lists the
+    /// counters, each with its maximum. The counter that is closest to its maximum determines how many tickets are
+    /// granted.
     Quota {
         event: EventId,
         limits: Vec<(Counter, u32)>,
@@ -111,17 +114,18 @@ pub enum TicketChange {
     Give { from: BuyerId, to: BuyerId },
 }
 
-/// A shard's answer after it has prepared a step of a transaction. It describes what the step will do when it is committed. Fields that do
-/// not apply to the kind of step are empty.
+/// A shard's answer after it has prepared a step of a transaction. It describes what the step will do when it is
+/// committed. Fields that do not apply to the kind of step are empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Grant {
     pub legs: Vec<HeldLeg>,
     /// The tickets that the step will change, in their state before the change.
     pub tickets: Vec<HeldTicket>,
-    /// The refunds that are owed to the sellers of the resale tickets which this step voids. The transaction's coordinator requests these
-    /// refunds in separate steps.
+    /// The refunds that are owed to the sellers of the resale tickets which this step voids. The transaction's
+    /// coordinator requests these refunds in separate steps.
     pub refunds: Vec<ResaleRefund>,
-    /// The number of tickets that a `Step::Quota` has reserved against a limit that spans shards, such as a purchase limit.
+    /// The number of tickets that a `Step::Quota` has reserved against a limit that spans shards, such as a purchase
+    /// limit.
     pub quota: u32,
     /// Price of a ticket that is being listed.
     pub price: Money,
@@ -138,8 +142,8 @@ pub struct HeldTicket {
     pub buyer: BuyerId,
     /// The holder after a transfer; `None` if the buyer holds the ticket.
     pub holder: Option<BuyerId>,
-    /// The home shard of the person to whom the ticket was transferred (`holder`). `None` if the shard that stores the ticket does not know
-    /// that home shard.
+    /// The home shard of the person to whom the ticket was transferred (`holder`). `None` if the shard that stores the
+    /// ticket does not know that home shard.
     pub home: Option<ShardId>,
 }
 
@@ -148,8 +152,8 @@ pub struct HeldTicket {
 pub struct ResaleRefund {
     pub order: OrderId,
     pub tickets: Vec<TicketId>,
-    /// The part of the resold tickets' price that the organizer keeps as a fee instead of refunding it to the seller, in hundredths of a
-    /// percent. Example: 1,000 keeps €5 of €50.
+    /// The part of the resold tickets' price that the organizer keeps as a fee instead of refunding it to the seller,
+    /// in hundredths of a percent. Example: 1,000 keeps €5 of €50.
     pub kept_share: u16,
 }
 

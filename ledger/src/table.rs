@@ -84,8 +84,8 @@ impl<K: Ord + Hash + Copy, V> Table<K, V> {
     }
 }
 
-/// The default key of the hash function, which is used unless [`set_hash_key`] is called. Fingerprints always use this key, because they
-/// are stored.
+/// The default key of the hash function, which is used unless [`set_hash_key`] is called. Fingerprints always use this
+/// key, because they are stored.
 const FIXED_KEY: u64 = 0x243f_6a88_85a3_08d3;
 static KEY: OnceLock<u64> = OnceLock::new();
 
@@ -102,8 +102,8 @@ pub fn hash_of<T: Hash + ?Sized>(value: &T) -> u64 {
     hasher.finish()
 }
 
-/// Hashes a value with a fixed key, so that the result is the same in every process and can be stored in snapshots. The hash is not
-/// cryptographic, and must not be used for secrets.
+/// Hashes a value with a fixed key, so that the result is the same in every process and can be stored in snapshots. The
+/// hash is not cryptographic, and must not be used for secrets.
 pub fn fingerprint_of<T: Hash + ?Sized>(value: &T) -> u64 {
     let mut hasher = Folding(FIXED_KEY);
     value.hash(&mut hasher);
@@ -122,8 +122,8 @@ impl BuildHasher for Keyed {
     }
 }
 
-/// A fast hasher for the ledger's hash tables. It multiplies two 64-bit numbers, and combines the two halves of the 128-bit product with
-/// XOR (folded multiplication).
+/// A fast hasher for the ledger's hash tables. It multiplies two 64-bit numbers, and combines the two halves of the
+/// 128-bit product with XOR (folded multiplication).
 struct Folding(u64);
 
 impl Folding {

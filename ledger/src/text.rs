@@ -1,6 +1,7 @@
 //! A string for fields that are usually empty: 8 bytes, and no allocation while it is empty.
 
-/// A string that takes 8 bytes, and allocates memory only if it is not empty. The empty string is always stored as `None`.
+/// A string that takes 8 bytes, and allocates memory only if it is not empty. The empty string is always stored as
+/// `None`.
 #[derive(Clone, Default, PartialEq, Eq, Hash)]
 pub struct Text(Option<Box<NonEmpty>>);
 

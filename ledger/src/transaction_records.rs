@@ -31,8 +31,8 @@ pub struct AskedStep {
     pub answer: Option<Answer>,
 }
 
-/// A step of a cross-shard transaction that this shard has prepared. It is kept until the coordinating shard commits or aborts the
-/// transaction.
+/// A step of a cross-shard transaction that this shard has prepared. It is kept until the coordinating shard commits or
+/// aborts the transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Prepared {
     pub coordinator: ShardId,
@@ -43,8 +43,8 @@ pub struct Prepared {
     pub grant: Grant,
 }
 
-/// A finished transaction that this shard has coordinated. The record is kept for a while, so that the server that submitted the command
-/// can read the outcome.
+/// A finished transaction that this shard has coordinated. The record is kept for a while, so that the server that
+/// submitted the command can read the outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Decided {
     pub number: u64,

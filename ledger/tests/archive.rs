@@ -275,7 +275,8 @@ fn the_orders_of_a_cancelled_event_are_listed_until_their_refunds_begin() {
     assert_eq!(ledger.orders_of(OLD).count(), 2);
 }
 
-/// The work is counted in records that are read from slabs. Building, comparing and merging the slice once took one piece each.
+/// The work is counted in records that are read from slabs. Building, comparing and merging the slice once took one
+/// piece each.
 #[test]
 fn no_piece_of_a_restore_costs_as_much_as_building_its_slice() {
     fn reads_of(work: impl FnOnce()) -> u64 {

@@ -1,9 +1,9 @@
 //! Payments, exhaustively (P4). Goal: at most one charge per order, and no payment is kept without seats,
 //! whatever the provider answers and in whatever order its answers arrive.
 //!
-//! Method: a provider that keeps accounts, and all histories of up to five events: calls that succeed, are
-//! declined, are carried out without an answer, or never reach the provider; payments that the buyer has to confirm, or
-//! about which the provider decides later; any earlier notification again; time; actions of the buyer and the organizer.
+//! Method: a provider that keeps accounts, and all histories of up to five events: calls that succeed, are declined,
+//! are carried out without an answer, or never reach the provider; payments that the buyer has to confirm, or about
+//! which the provider decides later; any earlier notification again; time; actions of the buyer and the organizer.
 //! Afterwards the provider answers correctly until no call is pending, and the accounts are compared.
 
 use ledger::command::*;

@@ -1,8 +1,9 @@
-//! Goal: the same refunds, reported in any order and with repetitions, give the same books, and these are the provider's.
+//! Goal: the same refunds, reported in any order and with repetitions, give the same books, and these are the
+//! provider's.
 //!
-//! Method: a seed builds an order with claims in random states, and refunds of Usher and in the dashboard, of which some fail. Copies of
-//! the ledger get a report about every state of every refund, each copy in another order. No report may void tickets, because that cannot
-//! be undone.
+//! Method: a seed builds an order with claims in random states, and refunds of Usher and in the dashboard, of which
+//! some fail. Copies of the ledger get a report about every state of every refund, each copy in another order. No
+//! report may void tickets, because that cannot be undone.
 
 use ledger::journal::{Account, Totals};
 use ledger::payments::{RefundError, RefundStatus, ReportedRefund};

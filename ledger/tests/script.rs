@@ -2,7 +2,8 @@
 //! with one command per line and the expected answer after `->`. After each line, every shard also goes
 //! through a snapshot, which must change nothing.
 //!
-//! A script with the line `versions 7 8` runs once at each of these cluster versions. Lines that begin with `7:` run only at that one.
+//! A script with the line `versions 7 8` runs once at each of these cluster versions. Lines that begin with `7:` run
+//! only at that one.
 //!
 //! Run with `LEDGER_SCRIPTS=write` to write the actual answers into the files; then review them.
 

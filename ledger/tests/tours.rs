@@ -1,7 +1,8 @@
-//! Goal (P7): the nights of a tour on three shards share their limits, and its phases keep to their times, shares and codes.
+//! Goal (P7): the nights of a tour on three shards share their limits, and its phases keep to their times, shares and
+//! codes.
 //!
-//! Method: one seed is a sale of a tiny tour, which gains nights and phases meanwhile. Messages are delivered one at a time, and a
-//! shard is often replaced by its snapshot. `LEDGER_SALES` sets the number of seeds.
+//! Method: one seed is a sale of a tiny tour, which gains nights and phases meanwhile. Messages are delivered one at a
+//! time, and a shard is often replaced by its snapshot. `LEDGER_SALES` sets the number of seeds.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -250,7 +251,8 @@ impl TourSale {
         }
     }
 
-    /// A leg of a phase never takes its section above the ceiling, except while it replaces seats. Other orders and changes of the rules can.
+    /// A leg of a phase never takes its section above the ceiling, except while it replaces seats. Other orders and
+    /// changes of the rules can.
     fn check_shares(&self, before: &Ledger, after: &Ledger) {
         let legs = after.seats().legs().into_iter();
         for leg in legs.filter(|it| before.seats().leg(it.key).is_none()) {
@@ -308,7 +310,8 @@ impl TourSale {
         }
     }
 
-    /// Once the shards have the newest plans and all reports, the waiting room of a phase counts the seats within its share.
+    /// Once the shards have the newest plans and all reports, the waiting room of a phase counts the seats within its
+    /// share.
     fn check_stock(&mut self) -> Option<()> {
         for plan in self.world.plans.clone() {
             self.send_to_all(&install(plan));

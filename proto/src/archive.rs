@@ -11,7 +11,8 @@ use prost::Message as _;
 use crate::convert::snapshot::encode_part;
 use crate::snapshot::{self, SnapshotError};
 
-/// Encoded size of the parts of one command. Only a single part that cannot be split is larger, such as the plan of a stadium.
+/// Encoded size of the parts of one command. Only a single part that cannot be split is larger, such as the plan of a
+/// stadium.
 const PIECE_BYTES: usize = 512 << 10;
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

@@ -1,8 +1,9 @@
 //! Goal: this release decides about every command as earlier releases did, as long as the cluster version was not
 //! raised. During an upgrade, replicas of both releases apply the same log (ADR 0015).
 //!
-//! Method: a log of random commands that an earlier release recorded together with its outcomes and the digests of
-//! its two shards, and with each repair from an earlier copy of a shard. This release applies the same log and must give the same outcomes and digests.
+//! Method: a log of random commands that an earlier release recorded together with its outcomes and the digests of its
+//! two shards, and with each repair from an earlier copy of a shard. This release applies the same log and must give
+//! the same outcomes and digests.
 
 use std::path::PathBuf;
 
@@ -15,7 +16,8 @@ use crate::sequences::{CopyStep, Sequence};
 
 const COMMANDS: usize = 4_000;
 
-/// The first byte of a step in a file is the index of an entry's shard, or one of these. `KEEP` is followed by such an index.
+/// The first byte of a step in a file is the index of an entry's shard, or one of these. `KEEP` is followed by such an
+/// index.
 const KEEP: u8 = 254;
 const CONTINUE: u8 = 255;
 

@@ -1,9 +1,9 @@
-//! Goal: no sequence of commands makes a ledger panic, breaks an invariant, or leaves a state that a snapshot does not restore. A
-//! panic in `apply` would stop every replica of the shard.
+//! Goal: no sequence of commands makes a ledger panic, breaks an invariant, or leaves a state that a snapshot does not
+//! restore. A panic in `apply` would stop every replica of the shard.
 //!
-//! Method: seeded sequences of all commands (`test_ledger::actions` and `sequences/`), checked after each command. The test fails unless every kind of command
-//! was accepted, and every small limit was reached. `USHER_PROPERTY_SECONDS` makes it go on for that long, and `USHER_PROPERTY_SEED`
-//! names the first seed.
+//! Method: seeded sequences of all commands (`test_ledger::actions` and `sequences/`), checked after each command. The
+//! test fails unless every kind of command was accepted, and every small limit was reached. `USHER_PROPERTY_SECONDS`
+//! makes it go on for that long, and `USHER_PROPERTY_SEED` names the first seed.
 
 use std::time::Duration;
 

@@ -18,8 +18,8 @@ const WORTH_WAITING: usize = 24;
 /// Entries closed without waiting after expected commands failed to arrive several times in a row.
 const SKIPPED_ENTRIES_MAX: u32 = 255;
 
-/// How many of the expected commands an entry waits for: all up to `all_up_to`, and of a large crowd [`AWAITED_PERCENT`].
-/// With `all_up_to` of 1, it never waits.
+/// How many of the expected commands an entry waits for: all up to `all_up_to`, and of a large crowd
+/// [`AWAITED_PERCENT`]. With `all_up_to` of 1, it never waits.
 pub(crate) fn awaited(expected: usize, all_up_to: usize) -> usize {
     match all_up_to {
         1 => 1,

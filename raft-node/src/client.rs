@@ -104,7 +104,8 @@ impl Client {
         }
     }
 
-    /// A replica that is being added to its group, or removed from it, does not know the leader. So only a leading one is used.
+    /// A replica that is being added to its group, or removed from it, does not know the leader. So only a leading one
+    /// is used.
     async fn propose_by_directory(&self, id: u32, command: Bytes, until: Duration) -> Result<Committed, ProposeError> {
         let locally = |command| {
             let group = self.context.group(id);
@@ -247,7 +248,8 @@ impl Client {
         Some(self.context.groups.get(group)?.feed.clone())
     }
 
-    /// The checkpoint at which this node's replica has differed, from its rebuild until an operator removes the evidence.
+    /// The checkpoint at which this node's replica has differed, from its rebuild until an operator removes the
+    /// evidence.
     #[must_use]
     pub fn rebuilt_after(&self, group: u32) -> Option<u64> {
         let group = self.context.groups.get(group)?;
@@ -261,8 +263,8 @@ impl Client {
         Some(self.context.group(group)?.leader.clone())
     }
 
-    /// Tells this node a member's present address. One that differs from the address with which the member has joined is dialled in
-    /// turn with the configured one.
+    /// Tells this node a member's present address. One that differs from the address with which the member has joined
+    /// is dialled in turn with the configured one.
     pub fn set_address(&self, node: u64, address: &str) {
         let config = &self.context.config;
         let group = config.groups.first().and_then(|id| self.context.group(*id));

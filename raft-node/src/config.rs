@@ -24,8 +24,8 @@ pub struct NodeConfig {
     pub peers: BTreeMap<u64, String>,
     /// The groups of which this node has a replica for as long as it runs. It can open others.
     pub groups: Vec<u32>,
-    /// Whether this node has a replica of every group. Only then does it tell a node with an empty disk that it has no vote.
-    /// Default true.
+    /// Whether this node has a replica of every group. Only then does it tell a node with an empty disk that it has no
+    /// vote. Default true.
     pub has_all_groups: bool,
     /// Whether the application obtains an unused id when this node is empty and its cluster exists (see
     /// [`crate::Client::entrance`]). Otherwise the node ends if its id votes. Default false.
@@ -90,8 +90,8 @@ pub struct NodeConfig {
     /// Time without progress after which a group that has work is reported as stuck. If only this process can
     /// be the cause, the node ends after four times as long. Default 30,000; 0 disables the watchdog.
     pub stuck_after_ms: u64,
-    /// Time between two comparisons of a group's replicas. It is longer while hashing would take more than 1 % of the time.
-    /// Default 300,000; 0 disables periodic checks.
+    /// Time between two comparisons of a group's replicas. It is longer while hashing would take more than 1 % of the
+    /// time. Default 300,000; 0 disables periodic checks.
     pub check_every_ms: u64,
     /// Size and retention of the groups' feeds.
     pub feed: crate::feed::FeedOptions,

@@ -1,8 +1,9 @@
 //! Limits and paces the entries that a leader has in flight (ADR 0007).
 //!
-//! On a fast network there is one: commands that arrive meanwhile share the next entry, and few large entries cost all replicas
-//! less. On a slow one they would wait for a second round trip, so entries overlap, evenly spaced. The *shortest* recent commit
-//! tells the two apart, because load makes most commits slow, and more entries would make that worse.
+//! On a fast network there is one: commands that arrive meanwhile share the next entry, and few large entries cost all
+//! replicas less. On a slow one they would wait for a second round trip, so entries overlap, evenly spaced. The
+//! *shortest* recent commit tells the two apart, because load makes most commits slow, and more entries would make that
+//! worse.
 
 use std::time::Duration;
 

@@ -164,8 +164,8 @@ async fn replace_leader(
 
 /// Whether the new leader loses its leadership within [`CONFIRMED_AFTER`].
 ///
-/// An overlapping election with a higher term can end a leadership that has just begun. Its candidate may lack the entry
-/// that this leader has appended, and then only the former leader can win the next election.
+/// An overlapping election with a higher term can end a leadership that has just begun. Its candidate may lack the
+/// entry that this leader has appended, and then only the former leader can win the next election.
 async fn is_lost_soon(group: &Group) -> bool {
     let mut leader = group.leader.clone();
     let lost = leader.until(|leader| leader.node.is_none());

@@ -1,10 +1,11 @@
 //! Generations of a group that has lost its voters (ADR 0117).
 //!
-//! Terms, log indexes and the numbers of facts of generation `g` begin at [`base`]`(g)`. To Raft, a new generation is therefore a
-//! snapshot far ahead of every old log, in a term above every old vote, and it spreads like any other snapshot.
+//! Terms, log indexes and the numbers of facts of generation `g` begin at [`base`]`(g)`. To Raft, a new generation is
+//! therefore a snapshot far ahead of every old log, in a term above every old vote, and it spreads like any other
+//! snapshot.
 //!
-//! A replica is *superseded* while it has a term of the new generation and the log of an old one. It rejects the old leader because of
-//! its term, and it must not be elected by the old voters.
+//! A replica is *superseded* while it has a term of the new generation and the log of an old one. It rejects the old
+//! leader because of its term, and it must not be elected by the old voters.
 
 use openraft::raft::VoteRequest;
 
@@ -36,7 +37,8 @@ pub(crate) fn is_of_superseded(request: &VoteRequest<TypeConfig>) -> bool {
     is_superseded(request.vote.leader_id.term, request.last_log_id.as_ref())
 }
 
-/// Whether this entry of a feed stands for numbers that a generation has left unused. The next one begins after its `index`.
+/// Whether this entry of a feed stands for numbers that a generation has left unused. The next one begins after its
+/// `index`.
 pub(crate) fn is_filler(facts: &Facts) -> bool {
     facts.bytes.is_empty() && of(facts.index) > of(facts.first - 1)
 }

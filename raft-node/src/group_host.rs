@@ -1,7 +1,8 @@
 //! Opens and closes replicas while the node runs, each with its tasks (ADR 0101).
 //!
-//! A closed replica keeps its vote, log and snapshot on disk, so opening it again is like a restart. A node that returned to a
-//! group with an empty log could vote twice in a term, and help an old configuration to a second majority.
+//! A closed replica keeps its vote, log and snapshot on disk, so opening it again is like a restart. A node that
+//! returned to a group with an empty log could vote twice in a term, and help an old configuration to a second
+//! majority.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
@@ -25,7 +26,8 @@ pub(crate) struct GroupHost {
     leader_tasks: watch::Receiver<LeaderTasks>,
     failed: watch::Sender<Option<Failure>>,
     tasks: Mutex<BTreeMap<u32, Vec<Task>>>,
-    /// The feeds of closed replicas. Whatever still writes a replica's files holds its feed. Locked during every change.
+    /// The feeds of closed replicas. Whatever still writes a replica's files holds its feed. Locked during every
+    /// change.
     closed: futures::lock::Mutex<BTreeMap<u32, WeakFeed>>,
 }
 

@@ -48,7 +48,8 @@ pub(crate) async fn initialize(client: &Client) -> Result<(), InitializeError> {
     }
 }
 
-/// Whether a peer has a cluster of which this node, which has no log, is not a founder that still awaits its first entry.
+/// Whether a peer has a cluster of which this node, which has no log, is not a founder that still awaits its first
+/// entry.
 async fn exists_without_this_node(client: &Client, until: Duration) -> bool {
     let admission = &client.context.admission;
     let mut reports = client.reports_of_peers().await;

@@ -158,8 +158,8 @@ impl Supervisor {
     }
 }
 
-/// Runs the application's tasks until the future is dropped. They also read the node's first group, so they pause while its state
-/// is hidden.
+/// Runs the application's tasks until the future is dropped. They also read the node's first group, so they pause while
+/// its state is hidden.
 async fn run_tasks(tasks: &[Arc<dyn LeaderTask>], lead: &Leadership) {
     let context = &lead.client.context;
     let first = context.config.groups.first();

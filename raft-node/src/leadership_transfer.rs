@@ -23,8 +23,8 @@ const TRANSFER_ALL_TIMEOUT: Duration = Duration::from_secs(2);
 const RETRY_INTERVAL: Duration = Duration::from_secs(10);
 /// A target may be at most this many entries behind: the group proposes nothing until it has caught up.
 const LAG_ENTRIES_MAX: u64 = 1_000;
-/// How long the nodes take until all have noticed that an external service has failed, or has returned. Until then, some only
-/// seem better off.
+/// How long the nodes take until all have noticed that an external service has failed, or has returned. Until then,
+/// some only seem better off.
 const SERVICE_NOTICED_WITHIN: Duration = Duration::from_secs(6);
 
 /// Announces that this node stops, transfers all its leaderships, and waits for at most

@@ -103,8 +103,8 @@ pub trait Machine: Send + 'static {
     /// A stable hash of the whole state. Replicas that have applied the same index must have equal digests.
     fn digest(&self) -> [u8; 32];
 
-    /// Whether every replica runs a release that compares states and respects a quarantine. Such a state machine implements
-    /// [`Machine::discard`].
+    /// Whether every replica runs a release that compares states and respects a quarantine. Such a state machine
+    /// implements [`Machine::discard`].
     fn is_checkable(&self) -> bool {
         false
     }

@@ -28,10 +28,12 @@ pub struct Founding {
 }
 
 impl Node {
-    /// Ends this replica's part in earlier generations. Only one node may ever pass `founding` for a generation: it applies its whole
-    /// log, also entries that are not known to be committed, and starts the generation from that state.
+    /// Ends this replica's part in earlier generations. Only one node may ever pass `founding` for a generation: it
+    /// applies its whole log, also entries that are not known to be committed, and starts the generation from that
+    /// state.
     ///
-    /// It does nothing if the replica is in this generation or a later one, and can be repeated after an error or a crash.
+    /// It does nothing if the replica is in this generation or a later one, and can be repeated after an error or a
+    /// crash.
     pub fn enter_generation(
         &self,
         group: u32,
@@ -111,7 +113,8 @@ async fn commit_through(group: &Group, vote: Vote, last: Option<LogId>) -> Resul
     Ok(())
 }
 
-/// Adds the numbers up to the new generation to the feed, so that other replicas can tell them from facts that they lack.
+/// Adds the numbers up to the new generation to the feed, so that other replicas can tell them from facts that they
+/// lack.
 async fn fill_feed(group: &Group, generation: u8) -> std::io::Result<()> {
     let (index, at_ms) = (base(generation), group.applied.borrow().at_ms);
     group.feed.seal();

@@ -221,7 +221,8 @@ impl Node {
         Box::pin(async move { host.ok_or(OpenError::Stopped)?.open(machines).await })
     }
 
-    /// Closes a replica that [`Self::open_groups`] has opened, and frees its state. Its vote, log and snapshot stay on disk.
+    /// Closes a replica that [`Self::open_groups`] has opened, and frees its state. Its vote, log and snapshot stay on
+    /// disk.
     ///
     /// # Errors
     /// [`AdminError::Stopped`] if it is not open.
@@ -230,8 +231,9 @@ impl Node {
         Box::pin(async move { host.ok_or(AdminError::Stopped)?.close(group).await })
     }
 
-    /// Initializes a group that is added to a running cluster, unless this replica has a vote or a log. Only the `founders` may call
-    /// it, and all of them with the same ones: other founders would start a second group with the same number.
+    /// Initializes a group that is added to a running cluster, unless this replica has a vote or a log. Only the
+    /// `founders` may call it, and all of them with the same ones: other founders would start a second group with the
+    /// same number.
     pub async fn found_group(&self, group: u32, founders: &BTreeMap<u64, String>) -> Result<(), AdminError> {
         let group = self.context.group(group).ok_or(AdminError::Stopped)?;
         if !self.context.admission.is_admitted() {
@@ -314,8 +316,8 @@ impl Node {
         &self.context.health
     }
 
-    /// States whether the application does none of a leader's work. An idle node passes its leaderships to voters that are not idle.
-    /// The open groups that it still leads refuse clients' commands, except the first group.
+    /// States whether the application does none of a leader's work. An idle node passes its leaderships to voters that
+    /// are not idle. The open groups that it still leads refuse clients' commands, except the first group.
     pub fn set_idle(&self, is_idle: bool) {
         let NodeContext {
             health, groups, config, ..
@@ -361,7 +363,8 @@ impl Node {
         group.map_or(u64::MAX, |group| group.freshness.staleness_ms(now))
     }
 
-    /// Whether a replica lacks entries that its leader has reported as committed. Otherwise a stale replica has no leader that answers.
+    /// Whether a replica lacks entries that its leader has reported as committed. Otherwise a stale replica has no
+    /// leader that answers.
     #[must_use]
     pub fn is_behind(&self, group: u32) -> bool {
         let group = self.context.groups.get(group);
@@ -386,7 +389,8 @@ impl Node {
         }
     }
 
-    /// [`Self::note_read`] for a reader that states the age of its answer. Returns the applied index and [`Self::staleness_ms`].
+    /// [`Self::note_read`] for a reader that states the age of its answer. Returns the applied index and
+    /// [`Self::staleness_ms`].
     #[must_use]
     pub fn begin_read(&self, group: u32) -> (u64, u64) {
         let Some(group) = self.context.groups.get(group) else {
@@ -441,8 +445,8 @@ impl Node {
         triggered.map_err(|fatal| AdminError::Refused(fatal.to_string()))
     }
 
-    /// Replaces the applied entries that are stamped at or before `until_ms` by a snapshot of the present state. Does nothing if the log
-    /// has none. Their bytes stay on the disk until [`Self::rewrite_log`].
+    /// Replaces the applied entries that are stamped at or before `until_ms` by a snapshot of the present state. Does
+    /// nothing if the log has none. Their bytes stay on the disk until [`Self::rewrite_log`].
     ///
     /// # Errors
     /// Those of [`Self::rewrite_snapshot`]; `OutcomeUnknown` while a follower is being sent the entries.

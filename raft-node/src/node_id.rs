@@ -1,7 +1,7 @@
 //! Ids of nodes that replace a node on its own host (ADR 0108).
 //!
-//! A Raft id never returns with an empty log. So node 2 returns as node 1002, and later as 2002, with the settings and the
-//! certificate of node 2.
+//! A Raft id never returns with an empty log. So node 2 returns as node 1002, and later as 2002, with the settings and
+//! the certificate of node 2.
 
 const STEP: u64 = 1_000;
 

@@ -1,12 +1,12 @@
 //! Refusal of nodes that were restored from another state.
 //!
-//! Raft assumes that replicas with the same log position have the same state. Nodes that were restored from different backups
-//! break that, so every request carries its sender's [`crate::storage::Origin`], and a node with another one refuses it. A node ends when the voters
-//! with its own origin cannot be a majority.
+//! Raft assumes that replicas with the same log position have the same state. Nodes that were restored from different
+//! backups break that, so every request carries its sender's [`crate::storage::Origin`], and a node with another one
+//! refuses it. A node ends when the voters with its own origin cannot be a majority.
 //!
-//! A node without an origin is accepted: it is empty, or its cluster was not restored by a release that records origins. It adopts
-//! the origin of the first snapshot that it installs. Every node that joins a restored cluster needs one, because the logs begin
-//! behind the restored state.
+//! A node without an origin is accepted: it is empty, or its cluster was not restored by a release that records
+//! origins. It adopts the origin of the first snapshot that it installs. Every node that joins a restored cluster needs
+//! one, because the logs begin behind the restored state.
 //!
 //! The origin hashes each group's position and state and the voters' ids. The manifest's hash would miss a restore's
 //! options. The cluster's id cannot follow from the backup, because certificates name it beforehand, and a value in the

@@ -76,7 +76,8 @@ struct LinkTasks {
 }
 
 impl AcceptedLinks {
-    /// Drops `run` after [`Self::close`]. A peer dials again at once, and would otherwise keep a link to the stopped node.
+    /// Drops `run` after [`Self::close`]. A peer dials again at once, and would otherwise keep a link to the stopped
+    /// node.
     fn start(&self, run: impl FnOnce(u64) -> BoxFuture<'static, ()>) {
         let mut tasks = self.0.lock().expect(POISONED);
         if !tasks.is_closed {
@@ -326,8 +327,8 @@ fn check_receiver(context: &ServiceContext, frame: &Frame) -> Result<(), Refused
     if kind.is_some_and(Kind::is_consensus) {
         context.admission.note_cluster();
     }
-    // An address may be given to another node, an id never: a request for a node that has left must not be
-    // answered by the one that has its address now. But fronts and new nodes find the cluster by the ids in their settings.
+    // An address may be given to another node, an id never: a request for a node that has left must not be answered by
+    // the one that has its address now. But fronts and new nodes find the cluster by the ids in their settings.
     let own = context.config.node_id;
     let seeks_cluster = frame.from == FRONT || matches!(kind, Some(Kind::Health | Kind::Admin));
     let is_meant = [0, own].contains(&frame.to) || (seeks_cluster && frame.to == crate::node_id::first(own));

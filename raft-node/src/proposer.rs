@@ -76,8 +76,8 @@ impl Proposer {
             let reset = clock.reset.as_ref();
             let resets = reset.is_some_and(|reset| commands.contains(reset));
             let NextStamp { stamp, has_stepped } = stamper.stamp(resets);
-            // To the state machine, a step forward is an outage. Consensus refuses entries while the leader's lease has expired, so
-            // each entry announces the step until one is committed.
+            // To the state machine, a step forward is an outage. Consensus refuses entries while the leader's lease has
+            // expired, so each entry announces the step until one is committed.
             steps += u64::from(has_stepped);
             let is_owed = steps > announced.load(Ordering::Relaxed);
             let announces = has_stepped || (is_owed && !commands.is_empty());

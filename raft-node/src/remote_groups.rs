@@ -1,7 +1,7 @@
 //! Proposes commands to groups without following them: a shard node has few replicas, and a front node has none.
 //!
-//! The application says where each group's replicas are. The leader is found by asking them, and is remembered until a request to
-//! it fails.
+//! The application says where each group's replicas are. The leader is found by asking them, and is remembered until a
+//! request to it fails.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -55,7 +55,8 @@ impl State {
         search.node
     }
 
-    /// Records that `asked` has not committed a command. Of many concurrent failures, only the first moves the search on.
+    /// Records that `asked` has not committed a command. Of many concurrent failures, only the first moves the search
+    /// on.
     fn failed(&mut self, group: u32, asked: u64, named: Option<u64>) {
         let search = self.searches.entry(group).or_default();
         if search.node == Some(asked) {

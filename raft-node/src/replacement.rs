@@ -25,8 +25,8 @@ pub enum Succession {
 }
 
 impl Client {
-    /// The groups that have no majority without this node's former data. A replacement cannot be completed then, and would only
-    /// retire a disk that may return. `None` if no peer with data answers.
+    /// The groups that have no majority without this node's former data. A replacement cannot be completed then, and
+    /// would only retire a disk that may return. `None` if no peer with data answers.
     pub async fn groups_needing_former_data(&self) -> Option<Vec<u32>> {
         let reports = self.reports_of_peers().await.into_values();
         let mut reports: Vec<_> = reports.filter(|report| !report.is_empty).collect();

@@ -47,7 +47,8 @@ pub struct GroupStatus {
     pub stopped: Option<String>,
     /// Why the replica applies no entries; `None` while it does.
     pub halt: Option<Halt>,
-    /// Index of the newest checkpoint at which the state was equal to the majority's; 0 if there was none since the start.
+    /// Index of the newest checkpoint at which the state was equal to the majority's; 0 if there was none since the
+    /// start.
     pub equal_at: u64,
     /// Index of the checkpoint at which the state has differed, while the replica is quarantined or has the evidence.
     pub differed_at: Option<u64>,

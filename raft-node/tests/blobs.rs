@@ -1,5 +1,5 @@
-//! Goal: a blob is stored on as many nodes as were asked for, a damaged copy is never returned or counted, and a blob that is stored
-//! again is not removed.
+//! Goal: a blob is stored on as many nodes as were asked for, a damaged copy is never returned or counted, and a blob
+//! that is stored again is not removed.
 //!
 //! Method: three nodes in one process with real sockets and files, which the tests change behind the nodes' backs.
 

@@ -1,7 +1,8 @@
-//! Goal (P14): a replica that differs is found, stops serving and is rebuilt. Without a majority the group halts, also over a
-//! restart, until an operator chooses a replica. Replicas of different releases raise no alarm.
+//! Goal (P14): a replica that differs is found, stops serving and is rebuilt. Without a majority the group halts, also
+//! over a restart, until an operator chooses a replica. Replicas of different releases raise no alarm.
 //!
-//! Method: nodes in one process with real sockets, as in `three_nodes.rs`. The simulator has the cases with voters that are down.
+//! Method: nodes in one process with real sockets, as in `three_nodes.rs`. The simulator has the cases with voters that
+//! are down.
 
 use std::sync::Arc;
 use std::time::Duration;

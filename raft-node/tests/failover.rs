@@ -31,7 +31,8 @@ async fn cluster_without_timeouts() -> Cluster {
             tokio::time::sleep(Duration::from_millis(300)).await;
         }
         commit(&cluster.client(1), group, "before").await;
-        // A follower that lacks the group's first entry does not know that it is a voter, and would wait for the timeout.
+        // A follower that lacks the group's first entry does not know that it is a voter, and would wait for the
+        // timeout.
         cluster.converge(group).await;
     }
     cluster

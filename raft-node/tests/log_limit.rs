@@ -1,4 +1,5 @@
-//! Goal: the memory of a group's log is limited also when its entries are large, and purged entries can be removed from the disk.
+//! Goal: the memory of a group's log is limited also when its entries are large, and purged entries can be removed from
+//! the disk.
 //!
 //! Method: three nodes in one process with a small limit, and far fewer entries than lead to a snapshot.
 

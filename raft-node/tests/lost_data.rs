@@ -1,4 +1,5 @@
-//! Goal: nodes whose data does not fit their cluster, because it is missing or was restored from another state, take no part in it.
+//! Goal: nodes whose data does not fit their cluster, because it is missing or was restored from another state, take no
+//! part in it.
 
 use std::sync::Arc;
 use std::time::Duration;

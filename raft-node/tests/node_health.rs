@@ -138,8 +138,8 @@ async fn commands_are_refused_while_no_disk_has_space_and_accepted_afterwards() 
         }
     };
     tokio::time::timeout(Duration::from_secs(20), refused).await.unwrap();
-    // The refusal comes from the leader itself, and its peers learn of its disk from its next health report. Before that
-    // report, the leadership may also have moved to a node whose disk seemed to have space.
+    // The refusal comes from the leader itself, and its peers learn of its disk from its next health report. Before
+    // that report, the leadership may also have moved to a node whose disk seemed to have space.
     eventually("no node offers space", || {
         let mut nodes = cluster.nodes.values();
         nodes.all(|node| !node.has_disk_space()).then_some(())

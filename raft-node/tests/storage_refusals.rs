@@ -248,8 +248,8 @@ async fn invalid_options_are_refused_by_name() {
     }
 }
 
-/// The last entry and the mark that it was durable could be lost with one sector. The log then looked like one with a torn
-/// write, so a node came back without an entry that it had acknowledged.
+/// The last entry and the mark that it was durable could be lost with one sector. The log then looked like one with a
+/// torn write, so a node came back without an entry that it had acknowledged.
 #[tokio::test]
 async fn a_lost_last_sector_of_acknowledged_entries_is_refused() {
     const SECTOR_BYTES: usize = 512;

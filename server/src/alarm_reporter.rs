@@ -81,7 +81,8 @@ fn kinds(alarms: &[Alarm]) -> BTreeSet<AlarmKind> {
     alarms.iter().map(|it| it.kind).collect()
 }
 
-/// Proposes the report if the recorded one has other kinds, or `with_causes` other causes. Returns whether it was committed.
+/// Proposes the report if the recorded one has other kinds, or `with_causes` other causes. Returns whether it was
+/// committed.
 async fn report(context: &Context, node: u64, alarms: Vec<Alarm>, with_causes: bool) -> bool {
     let is_outdated = read_catalogue(&*context.backend, |catalogue| {
         let recorded = catalogue.alarms().report(node);

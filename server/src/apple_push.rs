@@ -28,8 +28,8 @@ pub struct ApplePush {
 }
 
 impl ApplePush {
-    /// `server`: `host:port`. `identity`: the certificate with its chain, and its key. `ca` (PEM): an authority that is trusted in addition to those of the
-    /// system.
+    /// `server`: `host:port`. `identity`: the certificate with its chain, and its key. `ca` (PEM): an authority that is
+    /// trusted in addition to those of the system.
     ///
     /// # Errors
     /// Why there can be no connection.
@@ -116,7 +116,8 @@ mod tests {
         (certificate, key)
     }
 
-    /// Answers over HTTP/2 only, and only to clients with `trusted` certificate. The first byte of a push token decides the answer.
+    /// Answers over HTTP/2 only, and only to clients with `trusted` certificate. The first byte of a push token decides
+    /// the answer.
     async fn serve(
         certificate: CertificateDer<'static>,
         key: PrivateKeyDer<'static>,

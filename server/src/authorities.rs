@@ -1,8 +1,9 @@
 //! Certificates of authorities, without which no public server can be verified.
 //!
-//! Minimal container images have none. Payments, mails, sign-ins and draws would then fail one by one, each with another message,
-//! so a new node does not start. A node that has data starts, because its orders need it more than it needs the others. So does one
-//! that needs certificates only for the beacons of draws that are set by default: it may sell without a waiting room.
+//! Minimal container images have none. Payments, mails, sign-ins and draws would then fail one by one, each with
+//! another message, so a new node does not start. A node that has data starts, because its orders need it more than it
+//! needs the others. So does one that needs certificates only for the beacons of draws that are set by default: it may
+//! sell without a waiting room.
 
 use axum::http::Uri;
 use mail::{Encryption, ServerAddress};
@@ -18,7 +19,8 @@ impl Config {
         self.data_dir.join("identity").exists()
     }
 
-    /// Checks that this machine can verify the public servers that the settings name. Returns a warning for a node that has data.
+    /// Checks that this machine can verify the public servers that the settings name. Returns a warning for a node that
+    /// has data.
     ///
     /// # Errors
     /// The first setting that needs certificates of authorities, and the remedy.

@@ -1,4 +1,5 @@
-//! The outcome of this node's scheduled backups, for metrics, the list of problems and the log. `usher start` takes them (ADR 0109).
+//! The outcome of this node's scheduled backups, for metrics, the list of problems and the log. `usher start` takes
+//! them (ADR 0109).
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -50,7 +51,8 @@ impl BackupStatus {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Start of the newest verified backup, whichever node took it, in seconds since the Unix epoch; 0 if none is known.
+    /// Start of the newest verified backup, whichever node took it, in seconds since the Unix epoch; 0 if none is
+    /// known.
     pub fn newest_s(&self) -> i64 {
         self.outcomes().newest_s
     }

@@ -1,7 +1,9 @@
-//! A node of a restored shop that has not been resumed (ADR 0010): the wait of its jobs, and the operator's order to resume.
+//! A node of a restored shop that has not been resumed (ADR 0010): the wait of its jobs, and the operator's order to
+//! resume.
 //!
-//! `usher backup reconcile --apply` runs before the first start, and must not change the restored state, which is equal on all nodes. It
-//! leaves [`RECONCILED_FILE`] in one data directory, and that node resumes the shop. `api/src/closed.rs` refuses requests meanwhile.
+//! `usher backup reconcile --apply` runs before the first start, and must not change the restored state, which is equal
+//! on all nodes. It leaves [`RECONCILED_FILE`] in one data directory, and that node resumes the shop.
+//! `api/src/closed.rs` refuses requests meanwhile.
 
 use std::io::ErrorKind;
 use std::path::PathBuf;
@@ -22,7 +24,8 @@ use crate::background_task::BackgroundTask;
 use crate::config::Config;
 use crate::version::Raise;
 
-/// A file in the data directory: the id of the cluster that is to be resumed, and `force` in a second line if it was given.
+/// A file in the data directory: the id of the cluster that is to be resumed, and `force` in a second line if it was
+/// given.
 pub const RECONCILED_FILE: &str = "reconciled";
 
 pub(crate) const WARNING: &str = "the shop was restored and is closed: only its doors work. Resume it in the back office, or with \
@@ -105,8 +108,8 @@ impl ResumeOrder {
         !self.is_done.load(Ordering::Relaxed) && self.read_at.elapsed() < UNREADY_MAX
     }
 
-    /// Returns when the shop is open, or the order was refused. A refused order is not kept: a copy would open as soon as the real shop
-    /// fails to answer.
+    /// Returns when the shop is open, or the order was refused. A refused order is not kept: a copy would open as soon
+    /// as the real shop fails to answer.
     async fn carry_out(&self, context: &Context) {
         let options = Resume {
             force: self.force,
@@ -154,7 +157,8 @@ pub(crate) fn spawn(
     }
     let (context, raise) = (context.clone(), raise.clone());
     Some(BackgroundTask::spawn(async move {
-        // The replica is empty until it has loaded or received the restored state, and a later entry may have opened the shop.
+        // The replica is empty until it has loaded or received the restored state, and a later entry may have opened
+        // the shop.
         raise.wait_for(SYSTEM_GROUP).await;
         let (backend, deadline) = (&context.backend, context.config.limits.deadline);
         while backend.catch_up(SYSTEM, deadline).await.is_err() {

@@ -14,14 +14,15 @@ pub const PRIVATE: u32 = 0o600;
 /// Mode of a file that everyone can read.
 pub const PUBLIC: u32 = 0o644;
 
-/// Like [`replace_from`], for a file that only its owner can read. It creates missing directories, which are private too.
+/// Like [`replace_from`], for a file that only its owner can read. It creates missing directories, which are private
+/// too.
 pub fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
     create_dirs(&directory_of(path)?, 0o700)?;
     replace_from(path, bytes, PRIVATE)
 }
 
-/// Replaces or creates a file in an existing directory. The umask applies to `mode`. Readers see either the old or the new content,
-/// also after an error or a power loss.
+/// Replaces or creates a file in an existing directory. The umask applies to `mode`. Readers see either the old or the
+/// new content, also after an error or a power loss.
 pub fn replace_from(path: &Path, mut content: impl Read, mode: u32) -> io::Result<()> {
     let directory = directory_of(path)?;
     let mut file = tempfile::Builder::new()

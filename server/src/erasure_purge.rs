@@ -1,7 +1,8 @@
 //! Removal of erased personal data from this node's snapshots and log, within a day of the erasure.
 //!
-//! The entries up to an erasure are replaced by a snapshot, and the files of the log are written anew. Later entries stay, so
-//! incremental backups continue. Nothing is recorded: after a start, a log without such entries only has its files written once more.
+//! The entries up to an erasure are replaced by a snapshot, and the files of the log are written anew. Later entries
+//! stay, so incremental backups continue. Nothing is recorded: after a start, a log without such entries only has its
+//! files written once more.
 
 use std::sync::Arc;
 use std::time::Duration;

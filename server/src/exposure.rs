@@ -7,8 +7,8 @@
 //! | `dev` | every caller, on loopback only, because `http` issues tokens for any role |
 //! | `insecure` | every caller at a listener that other machines reach |
 //!
-//! These checks belong to the start of a node, and not to [`Config::validate`]: the commands that remedy a refusal, such as
-//! `usher cert create-cluster`, read the same settings.
+//! These checks belong to the start of a node, and not to [`Config::validate`]: the commands that remedy a refusal,
+//! such as `usher cert create-cluster`, read the same settings.
 
 use std::net::SocketAddr;
 
@@ -63,7 +63,8 @@ impl Config {
         self.tls.is_none() && !self.dev && self.role != Role::Front && is_loopback(address)
     }
 
-    /// Whether `peer` accepts only the node's own user and root. With `insecure`, a tunnel of another user may connect to it.
+    /// Whether `peer` accepts only the node's own user and root. With `insecure`, a tunnel of another user may connect
+    /// to it.
     pub(crate) fn admits_only_own_user(&self) -> bool {
         !self.insecure && self.guards_locally(self.peer)
     }
@@ -80,7 +81,8 @@ impl Config {
         is_guarded.then(|| format!("without [tls], {admin}{peer}"))
     }
 
-    /// A warning if `mail.smtp` requires TLS only by default. Whether the server supports it cannot be seen in the settings.
+    /// A warning if `mail.smtp` requires TLS only by default. Whether the server supports it cannot be seen in the
+    /// settings.
     #[cfg(not(madsim))]
     pub fn implied_mail_tls(&self) -> Option<String> {
         let server = self.mail_server().ok()??;

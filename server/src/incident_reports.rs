@@ -1,6 +1,7 @@
 //! The exchange of [`base::incidents`] between nodes, and the watch for failed members (ADR 0158).
 //!
-//! A front exchanges with a core node, and a member with the leader of the system group, so every node has all reports after three rounds.
+//! A front exchanges with a core node, and a member with the leader of the system group, so every node has all reports
+//! after three rounds.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

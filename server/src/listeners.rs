@@ -20,8 +20,8 @@ use crate::routes::Routes;
 use crate::run::RunError;
 use crate::tls::{NodeTls, reload_changed};
 
-/// How long a stopping node serves requests of proxies after it has reported that it is not ready. They find that out with their
-/// next health check, and requests that they send here until then would fail.
+/// How long a stopping node serves requests of proxies after it has reported that it is not ready. They find that out
+/// with their next health check, and requests that they send here until then would fail.
 const PROXIES_NOTICE: Duration = Duration::from_secs(5);
 
 pub(crate) struct Listeners {

@@ -44,7 +44,8 @@ impl Replicas {
         self.people.write().machine.lock_admin(house, person);
     }
 
-    /// Changes whenever the catalogue's events, files or placement may have changed. Most entries, such as sign-ins, leave it as it is.
+    /// Changes whenever the catalogue's events, files or placement may have changed. Most entries, such as sign-ins,
+    /// leave it as it is.
     pub(crate) fn catalogue_revision(&self) -> (u64, u64) {
         let state = &self.catalogue;
         state.read(|catalogue, _, _| (state.times_replaced(), catalogue.revision()))
@@ -270,8 +271,8 @@ impl Machine for LedgerMachine {
     }
 }
 
-/// The system group's state machine. Catalogue and people's store have a lock each: every request reads the catalogue, and
-/// must not wait while many people sign in.
+/// The system group's state machine. Catalogue and people's store have a lock each: every request reads the catalogue,
+/// and must not wait while many people sign in.
 pub struct SystemMachine {
     pub catalogue: Arc<SharedState<Catalogue>>,
     pub people: Arc<SharedState<People>>,

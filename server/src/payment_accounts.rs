@@ -23,8 +23,8 @@ use crate::machines::Replicas;
 const NAME_BYTES_MAX: usize = 24;
 /// In `houses`: all houses that no account lists.
 const ALL_HOUSES: &str = "*";
-/// In the data directory: a line `NAME PROVIDER` for each named account with which the node has run, and for the default account once it
-/// has payments. The default account's line goes on with its recorded id, if there is one.
+/// In the data directory: a line `NAME PROVIDER` for each named account with which the node has run, and for the
+/// default account once it has payments. The default account's line goes on with its recorded id, if there is one.
 const KNOWN_FILE: &str = "payment-accounts";
 
 fn wrong(field: &'static str, reason: impl Into<String>) -> ConfigError {
@@ -87,8 +87,8 @@ pub fn open(config: &Config) -> Result<Accounts, ConfigError> {
     Ok(accounts)
 }
 
-/// [`open`] for a tool that works on the data of a stopped node. The accounts follow `recorded`, with the changes that the log would adopt
-/// if all nodes had these settings.
+/// [`open`] for a tool that works on the data of a stopped node. The accounts follow `recorded`, with the changes that
+/// the log would adopt if all nodes had these settings.
 ///
 /// # Errors
 /// The setting that cannot be used.
@@ -199,7 +199,8 @@ pub fn keys_fingerprint(config: &Config) -> String {
     text::hex(&Sha256::digest(all.to_string())[..8])
 }
 
-/// The id of the default account, if that has payments at `provider`. It is empty if no key could read it. The node may be stopped.
+/// The id of the default account, if that has payments at `provider`. It is empty if no key could read it. The node may
+/// be stopped.
 ///
 /// # Errors
 /// The data directory cannot be read.
@@ -224,7 +225,8 @@ fn read_known(config: &Config) -> std::io::Result<Vec<(String, String)>> {
     Ok(accounts.collect())
 }
 
-/// Refunds and chargebacks need a payment's account for years, so only the operator can say that it is no longer needed.
+/// Refunds and chargebacks need a payment's account for years, so only the operator can say that it is no longer
+/// needed.
 fn check_none_is_missing(config: &Config) -> Result<(), ConfigError> {
     let known = match read_known(config) {
         Ok(known) => known,
@@ -264,7 +266,8 @@ fn check_none_is_missing(config: &Config) -> Result<(), ConfigError> {
     Ok(())
 }
 
-/// Notes the named accounts in the data directory, for the check of later settings. It keeps the note about the default account.
+/// Notes the named accounts in the data directory, for the check of later settings. It keeps the note about the default
+/// account.
 ///
 /// # Errors
 /// The file cannot be read or written.
@@ -274,7 +277,8 @@ pub fn remember(config: &Config) -> std::io::Result<()> {
     write_known(config, default.map(|(_, note)| note.as_str()))
 }
 
-/// Notes the default account too, once the log has a payment at this node's provider. Until then, the operator can change its provider.
+/// Notes the default account too, once the log has a payment at this node's provider. Until then, the operator can
+/// change its provider.
 pub(crate) async fn remember_default(config: Config, client: Client, replicas: Arc<Replicas>) {
     if !config.payments.has_provider() {
         return;

@@ -21,8 +21,8 @@ impl ListenerLimits {
         self.connections_max
     }
 
-    /// Connections that the public listener serves at once: the setting, if the process has enough files and memory. Some remain
-    /// for the log, the other nodes and operators: 2,000, or a quarter if there are few.
+    /// Connections that the public listener serves at once: the setting, if the process has enough files and memory.
+    /// Some remain for the log, the other nodes and operators: 2,000, or a quarter if there are few.
     pub fn connections_served(&self, open_files_max: usize) -> usize {
         self.served(open_files_max, memory_bytes_max())
     }

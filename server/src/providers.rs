@@ -63,8 +63,9 @@ impl Providers {
         }
     }
 
-    /// The configured payment provider, the beacon's servers, and if there are any, the mail server, the service that recognizes
-    /// people, and what signs tickets for wallets. A front gets only the service that recognizes people, and reads no secret of the others.
+    /// The configured payment provider, the beacon's servers, and if there are any, the mail server, the service that
+    /// recognizes people, and what signs tickets for wallets. A front gets only the service that recognizes people, and
+    /// reads no secret of the others.
     ///
     /// # Errors
     /// The setting that cannot be used.

@@ -98,7 +98,8 @@ mod tests {
     use super::*;
     use crate::config::tests::with_lines;
 
-    /// Identity and payment providers know the shop's address as it is written, and browsers leave the default port out.
+    /// Identity and payment providers know the shop's address as it is written, and browsers leave the default port
+    /// out.
     #[test]
     fn a_default_port_stays_in_links_and_is_ignored_where_origins_are_compared() {
         let config = with_lines(

@@ -1,7 +1,7 @@
 //! Readiness of this node to serve buyers, with every reason against it: the response to `GET /readyz`.
 //!
-//! Each reason has a stable code for programs and a sentence for operators that says what to do. A node that
-//! is not ready still serves the requests that reach it, as far as it can. A problem that the other nodes have too, such as an
+//! Each reason has a stable code for programs and a sentence for operators that says what to do. A node that is not
+//! ready still serves the requests that reach it, as far as it can. A problem that the other nodes have too, such as an
 //! election or full disks, is no reason while this node can still serve (ADR 0107).
 
 use std::sync::Arc;
@@ -188,8 +188,8 @@ impl Readiness {
         found
     }
 
-    /// Whether the state of a replica says nothing about this node. A shard that has lost its voters must not take the nodes out of
-    /// the load balancer that only read it: they can still sell the events of all other shards.
+    /// Whether the state of a replica says nothing about this node. A shard that has lost its voters must not take the
+    /// nodes out of the load balancer that only read it: they can still sell the events of all other shards.
     fn is_excused(&self, node: &Node, group: &GroupStatus) -> bool {
         if group.group == SYSTEM_GROUP
             || group.voters.contains(&self.node_id)

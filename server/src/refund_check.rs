@@ -1,7 +1,7 @@
 //! The check before a refund call of a shard node (ADR 0152).
 //!
-//! The check reads the orders of earlier exchanges, which can be in other shards or in the archive. A shard node has neither, so it asks
-//! the leader of the system group, which is a core node.
+//! The check reads the orders of earlier exchanges, which can be in other shards or in the archive. A shard node has
+//! neither, so it asks the leader of the system group, which is a core node.
 
 use std::sync::Arc;
 use std::time::Duration;

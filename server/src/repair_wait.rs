@@ -1,4 +1,5 @@
-//! The cause for which a running repair waits. The system group's leader records it in the audit log, so that every node can name it.
+//! The cause for which a running repair waits. The system group's leader records it in the audit log, so that every
+//! node can name it.
 
 use std::time::Duration;
 

@@ -126,7 +126,8 @@ impl Routes {
 }
 
 impl Public {
-    /// Counts a request from a proxy, for a page or the API, before its body is read. A front has counted those that it forwards.
+    /// Counts a request from a proxy, for a page or the API, before its body is read. A front has counted those that it
+    /// forwards.
     fn count_for_client(&self, request: &Request) -> Result<Option<Slot>, Exceeded> {
         let (extensions, headers) = (request.extensions(), request.headers());
         if extensions.get::<FromFront>().is_some() {
@@ -154,8 +155,8 @@ impl Public {
         response
     }
 
-    /// Refuses requests while old data waits for its raise, and while the system group's state is rebuilt, when every event and every
-    /// key would seem to be unknown.
+    /// Refuses requests while old data waits for its raise, and while the system group's state is rebuilt, when every
+    /// event and every key would seem to be unknown.
     fn refusal(&self, request: &Request) -> Option<Response> {
         let (replicas, raise) = self.member.as_ref()?;
         let detail = if replicas.catalogue.is_discarded() {

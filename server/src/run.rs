@@ -84,7 +84,8 @@ pub enum RunError {
     /// The node has stopped as requested, without the backup that a stop takes.
     #[error("the last backup failed, so the backups lack the latest changes. The data directory has them. Cause: {0}")]
     LastBackup(String),
-    /// Like [`Self::Failed`], because a replica that was opened after the start is damaged, or the node's data was replaced.
+    /// Like [`Self::Failed`], because a replica that was opened after the start is damaged, or the node's data was
+    /// replaced.
     #[error("the node failed: {0}")]
     Damaged(String),
     /// The node stopped in good order, and has to start again after [`raft_node::storage::assign_id`].
@@ -155,8 +156,8 @@ pub fn check_settings(config: &Config) -> Result<(), RunError> {
     refusals(config).into_iter().next().map_or(Ok(()), Err)
 }
 
-/// All reasons for which [`run`] and its caller refuse the settings. It opens the files that they name, and changes nothing. Two
-/// checks can give the same reason.
+/// All reasons for which [`run`] and its caller refuse the settings. It opens the files that they name, and changes
+/// nothing. Two checks can give the same reason.
 #[cfg(not(madsim))]
 pub fn refusals(config: &Config) -> Vec<RunError> {
     let invalid = config.invalid_fields();
@@ -568,7 +569,8 @@ impl Server {
         self.routes().into_router()
     }
 
-    /// Adds routes to [`Self::router`], before the node listens. They have no fallback and no path of the node. Only the first call counts.
+    /// Adds routes to [`Self::router`], before the node listens. They have no fallback and no path of the node. Only
+    /// the first call counts.
     pub fn add_routes(&self, routes: Router) {
         self.added_routes.get_or_init(|| routes);
     }

@@ -1,8 +1,9 @@
 //! Refusal of a `secret` that is not the one of the data. With another one, sold tickets and accounts would be unknown.
 //!
-//! The data directory has a fingerprint of the secret in [`FILE`]. Without that file, as after an upgrade or on a joining node, the
-//! replicated state decides: the fingerprints that the members have reported (ADR 0138), or else whether the secret decrypts a profile.
-//! Backups contain that state. An operator replaces the secret by rewriting the file.
+//! The data directory has a fingerprint of the secret in [`FILE`]. Without that file, as after an upgrade or on a
+//! joining node, the replicated state decides: the fingerprints that the members have reported (ADR 0138), or else
+//! whether the secret decrypts a profile. Backups contain that state. An operator replaces the secret by rewriting the
+//! file.
 
 use std::collections::BTreeMap;
 use std::io::{self, ErrorKind};
@@ -50,7 +51,8 @@ fn fingerprint(config: &Config) -> Result<String, ConfigError> {
     Ok(text::hex(&hash.chain_update(config.root_secret()?).finalize()[..16]))
 }
 
-/// Whether [`FILE`] has the fingerprint of this secret. `None` if it is missing, or names other ids, which other checks report.
+/// Whether [`FILE`] has the fingerprint of this secret. `None` if it is missing, or names other ids, which other checks
+/// report.
 ///
 /// # Errors
 /// The secret is malformed, or the file cannot be read.
@@ -128,11 +130,13 @@ pub(crate) async fn compare_with_state(
 ) {
     let catalogue = &replicas.catalogue;
     let origin = || catalogue.read(|it, _, _| origin_cluster::check(it, &config));
-    // An earlier part of the log can be from before a replacement of the secret. A wrong lineage stops the node with its own message.
+    // An earlier part of the log can be from before a replacement of the secret. A wrong lineage stops the node with
+    // its own message.
     while origin() != Some(Ok(())) || backend.catch_up(SYSTEM, CATCH_UP_TIMEOUT).await.is_err() {
         sleep(LOOK_PAUSE).await;
     }
-    // Founders with different secrets can all pass before the first report, so the check goes on until all have reported.
+    // Founders with different secrets can all pass before the first report, so the check goes on until all have
+    // reported.
     loop {
         let have_all_reported = catalogue
             .read(|it, _, _| it.registry().placement().version > 0 && it.reported_settings().all(|it| it.1.is_some()));

@@ -1,7 +1,8 @@
 //! Cache of CAPTCHA results.
 //!
-//! The service accepts an answer once. When its verdict was lost, or the person's request failed later, the answer is sent again,
-//! and the service only says that it knows it already. Turnstile repeats its first verdict; for the others this node remembers it.
+//! The service accepts an answer once. When its verdict was lost, or the person's request failed later, the answer is
+//! sent again, and the service only says that it knows it already. Turnstile repeats its first verdict; for the others
+//! this node remembers it.
 
 use std::collections::HashMap;
 use std::hash::{BuildHasher, RandomState};

@@ -24,8 +24,8 @@ pub enum ServerState {
     Stopping,
 }
 
-/// Work at a stop in good order, after the last request and while the replicas still run. Its argument is the time at which the
-/// stop began.
+/// Work at a stop in good order, after the last request and while the replicas still run. Its argument is the time at
+/// which the stop began.
 pub type LastStep = Box<dyn FnOnce(Instant) -> BoxFuture<'static, Result<(), RunError>> + Send>;
 
 impl Server {

@@ -1,7 +1,7 @@
 //! Probes of the payment provider and the mail server (ADR 0107).
 //!
-//! A call without an answer may only be slow, so it leads to a probe: a new connection without a request. The result is part of the
-//! node's health, by which its leaderships move to a node that reaches the service.
+//! A call without an answer may only be slow, so it leads to a probe: a new connection without a request. The result is
+//! part of the node's health, by which its leaderships move to a node that reaches the service.
 
 use std::sync::Arc;
 use std::time::Duration;

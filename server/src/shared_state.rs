@@ -51,7 +51,8 @@ impl<T> SharedState<T> {
         self.read(|machine, index, at_ms| (machine.clone(), index, at_ms))
     }
 
-    /// Whether the state was discarded after a panic or a difference, and is not rebuilt yet. Readers see an empty one then.
+    /// Whether the state was discarded after a panic or a difference, and is not rebuilt yet. Readers see an empty one
+    /// then.
     pub fn is_discarded(&self) -> bool {
         self.is_discarded.load(Ordering::Acquire)
     }

@@ -146,8 +146,8 @@ mod tests {
     const ANN: Attempt = Attempt(1);
     const BOB: Attempt = Attempt(2);
 
-    /// A service that knows the secret `s&cret`, and as people whose answers begin with `person`. It accepts each answer once.
-    /// Answers that end in `lost` are judged, and the first verdict does not arrive.
+    /// A service that knows the secret `s&cret`, and as people whose answers begin with `person`. It accepts each
+    /// answer once. Answers that end in `lost` are judged, and the first verdict does not arrive.
     #[derive(Clone)]
     struct Service {
         /// Whether a verdict is repeated for the same `idempotency_key`, as Turnstile does.
@@ -227,8 +227,8 @@ mod tests {
         assert_eq!(wrong, Err("invalid-input-secret".to_owned()));
     }
 
-    /// Each service accepts an answer once. The verdict was lost, or the person's join failed after it: both were held against the
-    /// person when the answer was sent again.
+    /// Each service accepts an answer once. The verdict was lost, or the person's join failed after it: both were held
+    /// against the person when the answer was sent again.
     #[tokio::test]
     async fn an_answer_counts_once_and_for_each_repetition_by_the_same_person() {
         for (has_keys, used) in [

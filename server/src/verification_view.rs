@@ -48,8 +48,8 @@ pub struct OrderView {
     /// The part of that which the box office has taken, or an exchange has carried over.
     #[serde(default)]
     pub taken_at_office: u64,
-    /// What stays with the payment provider for returned tickets: the organizer's part, and money that became credit or was paid out
-    /// in another way.
+    /// What stays with the payment provider for returned tickets: the organizer's part, and money that became credit or
+    /// was paid out in another way.
     #[serde(default)]
     pub kept: u64,
     /// Balance of the account `provider` in its postings, in minor units; `None` if it was never paid.
@@ -100,7 +100,8 @@ pub struct LimitView {
     pub may_be_lowered: bool,
 }
 
-/// The limits of a price tier; none for another section. They are numbered, because the catalogue with their names can lag.
+/// The limits of a price tier; none for another section. They are numbered, because the catalogue with their names can
+/// lag.
 pub fn limits(plan: &EventPlan, section: SectionNo) -> Vec<LimitView> {
     let (Some(planned), Some(area)) = (plan.section(section), plan.area(section)) else {
         return Vec::new();

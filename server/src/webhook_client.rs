@@ -1,4 +1,5 @@
-//! Webhooks over HTTP. Each connection resolves its host once, and goes only to an address that the operator's settings allow.
+//! Webhooks over HTTP. Each connection resolves its host once, and goes only to an address that the operator's settings
+//! allow.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -103,8 +104,8 @@ mod tests {
 
     use super::*;
 
-    /// Answers each connection with `head`, and then repeats `body` for ever unless it is empty. Returns its port and its count of
-    /// connections.
+    /// Answers each connection with `head`, and then repeats `body` for ever unless it is empty. Returns its port and
+    /// its count of connections.
     async fn receiver(head: String, body: &'static [u8]) -> (u16, Arc<AtomicUsize>) {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
         let port = listener.local_addr().expect("an address").port();

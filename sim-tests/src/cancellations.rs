@@ -8,8 +8,8 @@ use crate::history::Op;
 
 pub const RESERVE: &str = "/api/v1/seats/reserve";
 
-/// Orders whose buyer has sent a cancellation that was not refused, a reservation in their place or a change of the buyer, with the
-/// time of the first one. Without an answer it can take effect at any later time.
+/// Orders whose buyer has sent a cancellation that was not refused, a reservation in their place or a change of the
+/// buyer, with the time of the first one. Without an answer it can take effect at any later time.
 pub fn may_be_cancelled(ops: &[Op]) -> BTreeMap<String, Duration> {
     let buyers = buyers(ops);
     let mut first = BTreeMap::new();

@@ -1,8 +1,8 @@
 //! Emulation of the previous release's decoding of log entries and snapshots.
 //!
 //! A simulated node of the previous release is this program. Everything that its state machines get first goes through
-//! the schema of that release (`sim-tests/releases/`): fields that the release does not know are ignored, and it stops at
-//! commands that it cannot decode.
+//! the schema of that release (`sim-tests/releases/`): fields that the release does not know are ignored, and it stops
+//! at commands that it cannot decode.
 //!
 //! When `PREVIOUS` and `NEWEST` in `ledger/src/version.rs` advance, replace the folder in `sim-tests/releases/` by
 //! `version-N/usher/v1/`, with the release's `catalogue.proto`, `ledger.proto`, `people.proto` and `snapshot.proto`,

@@ -1,4 +1,5 @@
-//! Observation of the replicas' feeds, when their nodes start and in a settled cluster. `checker/feeds_agree.rs` judges it.
+//! Observation of the replicas' feeds, when their nodes start and in a settled cluster. `checker/feeds_agree.rs` judges
+//! it.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -128,7 +129,8 @@ impl FeedWatch {
     }
 }
 
-/// Whether no replica has anything left to fetch. One that has given up facts which another has asks for them again later.
+/// Whether no replica has anything left to fetch. One that has given up facts which another has asks for them again
+/// later.
 pub fn are_complete(members: &[(usize, Arc<Node>)]) -> bool {
     let mut gaps = BTreeMap::new();
     let mut all = members.iter().flat_map(|(_, node)| feeds(node));

@@ -1,12 +1,12 @@
-//! A simulated payment provider with faults. It is slow, declines cards, loses answers after a step has taken
-//! effect, stores errors under their idempotency key, completes calls long after the caller has given up, and
-//! refuses a call while another one with the same key is running. Some payments have to be confirmed by their buyer, who
-//! may refuse or never answer, and about some it decides later. The payment method `pm_declined` is always
-//! declined, and the first call with `pm_silent` gets no answer. What happens to refunds is in `refunds.rs`, and what banks
-//! take back is in `disputes.rs`.
+//! A simulated payment provider with faults. It is slow, declines cards, loses answers after a step has taken effect,
+//! stores errors under their idempotency key, completes calls long after the caller has given up, and refuses a call
+//! while another one with the same key is running. Some payments have to be confirmed by their buyer, who may refuse or
+//! never answer, and about some it decides later. The payment method `pm_declined` is always declined, and the first
+//! call with `pm_silent` gets no answer. What happens to refunds is in `refunds.rs`, and what banks take back is in
+//! `disputes.rs`.
 //!
-//! Its payments follow [`payments::model`]. They and the running calls survive all nodes. Some runs have a second account
-//! (`accounts.rs`), which can be at [`adyen`].
+//! Its payments follow [`payments::model`]. They and the running calls survive all nodes. Some runs have a second
+//! account (`accounts.rs`), which can be at [`adyen`].
 
 mod accounts;
 pub mod adyen;

@@ -1,5 +1,5 @@
-//! A simulated mail server. It is slow, refuses single mails and, for a while, every login, and loses answers after it has
-//! accepted a mail. It never accepts the addresses of one domain.
+//! A simulated mail server. It is slow, refuses single mails and, for a while, every login, and loses answers after it
+//! has accepted a mail. It never accepts the addresses of one domain.
 //!
 //! Its mails survive all nodes.
 
@@ -86,7 +86,8 @@ impl Mailbox {
         ids.iter().any(|(id, to)| to == address && id.contains(name))
     }
 
-    /// How many different announcements and reminders of events have arrived at an address. A repetition has the same `Message-ID`.
+    /// How many different announcements and reminders of events have arrived at an address. A repetition has the same
+    /// `Message-ID`.
     pub fn count_letters(&self, address: &str) -> usize {
         let ids = self.ids.lock().expect("no holder of the lock panics");
         let own = ids.iter().filter(|(_, to)| to == address);

@@ -1,5 +1,5 @@
-//! Fault injection: [`draw`] plans faults from the seed, and [`inject`] carries them out. [`combined`] has those that need several
-//! steps.
+//! Fault injection: [`draw`] plans faults from the seed, and [`inject`] carries them out. [`combined`] has those that
+//! need several steps.
 
 mod combined;
 mod disks;

@@ -14,7 +14,8 @@ use crate::fault::FaultCounts;
 use crate::scenario::Scenario;
 use crate::seed::Stream;
 
-/// Start of simulated time: 2026-01-01T00:29:30Z. Half a minute later it is 10:00 in Darwin, when reminders are due (`world::reminders`).
+/// Start of simulated time: 2026-01-01T00:29:30Z. Half a minute later it is 10:00 in Darwin, when reminders are due
+/// (`world::reminders`).
 const EPOCH_MS: u64 = 1_767_227_370_000;
 
 /// A machine's clock with an offset and a drift. It survives the machine's processes.

@@ -1,4 +1,5 @@
-//! A simulated receiver of webhooks. Until the run heals, it refuses messages, hangs, and loses answers after it has taken a message.
+//! A simulated receiver of webhooks. Until the run heals, it refuses messages, hangs, and loses answers after it has
+//! taken a message.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -60,7 +60,8 @@ const SETTLE_WITHIN: Duration = Duration::from_secs(120);
 /// How long a cluster without faults may take for all moves of replicas.
 const MOVED_WITHIN: Duration = Duration::from_secs(300);
 
-/// How long the gaps of feeds are waited for before they are judged. Facts that were given up are asked for once a minute.
+/// How long the gaps of feeds are waited for before they are judged. Facts that were given up are asked for once a
+/// minute.
 const FETCHED_WITHIN: Duration = Duration::from_secs(90);
 
 /// [`SETTLE_WITHIN`] while a refund of an ended order pauses. No route can end that pause.
@@ -406,8 +407,8 @@ async fn settle(
 
 const REFUND_PAUSES: &str = "a refund pauses";
 
-/// Buyers who have closed their bank's page look at their order again, and organizers end unfinished refunds. Otherwise a run
-/// without webhooks would last until the deadline of these payments.
+/// Buyers who have closed their bank's page look at their order again, and organizers end unfinished refunds. Otherwise
+/// a run without webhooks would last until the deadline of these payments.
 async fn look_at_waiting_orders(world: &World) {
     let mut members = world.members().into_iter();
     let Some(running) = members.find_map(|node| world.running_node(node)) else {

@@ -96,7 +96,8 @@ pub enum Kind {
     /// 12: one shard commits nothing for a while, because all messages of its group are lost. Reveals messages from
     /// other shards that have become too many for one delivery.
     ShardOutage,
-    /// 26, 28: a node whose clock is wrong by up to a day stands for election. Reveals stamps that most voters contradict.
+    /// 26, 28: a node whose clock is wrong by up to a day stands for election. Reveals stamps that most voters
+    /// contradict.
     WrongClockElected,
 }
 
@@ -213,7 +214,8 @@ pub struct Scenario {
     pub segment_kib: usize,
     /// Number of segments from which on live entries are rewritten. Reveals rewrites that lose an entry.
     pub segments_before_rewrite: usize,
-    /// Size of a segment of the feed. Small segments are written between snapshots, and a gap takes many requests to fill.
+    /// Size of a segment of the feed. Small segments are written between snapshots, and a gap takes many requests to
+    /// fill.
     pub feed_segment_kib: usize,
     /// Heartbeat interval; the election timeout is four to eight times as long. Short: needless elections. Long:
     /// outages that extend holds.
@@ -236,8 +238,8 @@ pub struct Scenario {
     pub skew_ms: Vec<i64>,
     /// Drift of each node's clocks in millionths (25). Reveals defects of leases, and stamps that drift apart.
     pub drift_ppm: Vec<i64>,
-    /// Clock offset from which on a node's clock counts as wrong, in ms; 0: every node trusts its own. Leads to leaders that leave
-    /// at arbitrary times.
+    /// Clock offset from which on a node's clock counts as wrong, in ms; 0: every node trusts its own. Leads to leaders
+    /// that leave at arbitrary times.
     pub clock_lead_max_ms: u64,
     /// Percentage of frames between nodes that are lost, repeated or late (12, 13, 14). Reveals retries that are
     /// not idempotent.
@@ -254,30 +256,31 @@ pub struct Scenario {
     pub late_effect_percent: u64,
     /// Percentage of declined cards.
     pub decline_percent: u64,
-    /// Percentage of payments that their buyer has to confirm. Reveals payments that are forgotten or charged while they
-    /// wait, and seats that are freed meanwhile.
+    /// Percentage of payments that their buyer has to confirm. Reveals payments that are forgotten or charged while
+    /// they wait, and seats that are freed meanwhile.
     pub challenge_percent: u64,
-    /// Percentage of payments about which the provider decides later. Reveals a missing answer that is taken for a refusal.
+    /// Percentage of payments about which the provider decides later. Reveals a missing answer that is taken for a
+    /// refusal.
     pub accepted_percent: u64,
-    /// Percentage of refunds that the provider makes later, refuses, or that the buyer's bank sends back. Reveals refunds that are
-    /// forgotten or made twice, and refunds that stop others.
+    /// Percentage of refunds that the provider makes later, refuses, or that the buyer's bank sends back. Reveals
+    /// refunds that are forgotten or made twice, and refunds that stop others.
     pub refund_fault_percent: u64,
-    /// Percentage of payments of which people return something in the provider's dashboard. Reveals tickets that stay valid without
-    /// money, and valid tickets that become void.
+    /// Percentage of payments of which people return something in the provider's dashboard. Reveals tickets that stay
+    /// valid without money, and valid tickets that become void.
     pub returned_by_people_percent: u64,
     /// Percentage of payments that the buyer's bank takes back. Reveals money that goes back twice, and refunds
     /// that are tried for ever.
     pub dispute_percent: u64,
-    /// Percentage of buyers with an order that the office refunds in steps; above 0, a cashier does the same at the counter. Reveals
-    /// postings that are missing, repeated or changed.
+    /// Percentage of buyers with an order that the office refunds in steps; above 0, a cashier does the same at the
+    /// counter. Reveals postings that are missing, repeated or changed.
     pub office_refund_percent: u64,
     /// Percentage of webhooks that are repeated, late or reordered, and the rate of forged ones (35). 0: no
     /// webhooks. Reveals results that are recorded twice.
     pub webhook_fault_percent: u64,
     /// `None`: the cluster has only its default account.
     pub second_account: Option<SecondAccount>,
-    /// Whether a second house is paid by bank transfer (`workload/bank_transfers.rs`). Reveals limits that hold only per shard, and
-    /// lines of statements that are booked twice.
+    /// Whether a second house is paid by bank transfer (`workload/bank_transfers.rs`). Reveals limits that hold only
+    /// per shard, and lines of statements that are booked twice.
     pub bank_transfers: bool,
     /// Kinds of faults in this run.
     pub kinds: Vec<Kind>,
@@ -295,58 +298,60 @@ pub struct Scenario {
     /// Backups taken during the sale. Reveals cuts that separate a message from its effect, and snapshots that
     /// are replaced while they are read.
     pub backups: u64,
-    /// For how long a founder is down or cut off while the cluster is formed; 0: all answer (`world/formation.rs`). Reveals requests
-    /// and jobs that do not wait for the raise of the cluster version.
+    /// For how long a founder is down or cut off while the cluster is formed; 0: all answer (`world/formation.rs`).
+    /// Reveals requests and jobs that do not wait for the raise of the cluster version.
     pub founder_silent_ms: u64,
     /// When each of the first nodes, which start with the previous release, is upgraded; empty: all nodes start
     /// with this release. Reveals commands that some replica does not understand.
     pub upgrades_ms: Vec<u64>,
-    /// For how long each of these nodes tries this release before it returns to the previous one; as long again before its
-    /// upgrade. 0: it never returns. Reveals logs and snapshots that the previous release cannot read any more.
+    /// For how long each of these nodes tries this release before it returns to the previous one; as long again before
+    /// its upgrade. 0: it never returns. Reveals logs and snapshots that the previous release cannot read any more.
     pub trials_ms: Vec<u64>,
     /// Number of operator actions during the sale: API keys are created, used and revoked, leaders are moved and
     /// spread. Reveals changes that are proposed twice, and audit logs that are lost in snapshots.
     pub operator_actions: u64,
-    /// People who sign in with a code during the sale. Reveals codes that can be guessed or used twice, sessions that do not
-    /// end, and mails that are lost when the leader changes.
+    /// People who sign in with a code during the sale. Reveals codes that can be guessed or used twice, sessions that
+    /// do not end, and mails that are lost when the leader changes.
     pub sign_ins: u64,
-    /// Requests for sign-in codes in a burst whose addresses the mail server refuses (`world/refused_addresses.rs`). Reveals refusals
-    /// that delay other emails.
+    /// Requests for sign-in codes in a burst whose addresses the mail server refuses (`world/refused_addresses.rs`).
+    /// Reveals refusals that delay other emails.
     pub refused_addresses: u64,
-    /// Largest page for which a consumer of the feed asks; 0: there is no consumer. Reveals cursors that mean something else at
-    /// another node, and facts that are skipped between pages.
+    /// Largest page for which a consumer of the feed asks; 0: there is no consumer. Reveals cursors that mean something
+    /// else at another node, and facts that are skipped between pages.
     pub feed_page_max: u64,
-    /// Number of actions of an organizer with a webhook; 0: there is no webhook. Reveals facts that are lost when the sender
-    /// changes, or when a report about a delivery is late.
+    /// Number of actions of an organizer with a webhook; 0: there is no webhook. Reveals facts that are lost when the
+    /// sender changes, or when a report about a delivery is late.
     pub webhook_actions: u64,
-    /// How often a small event is archived; see [`Self::has_archive`]. Reveals changes that are lost between the seal and the
-    /// restore, and late reports that refund archived orders.
+    /// How often a small event is archived; see [`Self::has_archive`]. Reveals changes that are lost between the seal
+    /// and the restore, and late reports that refund archived orders.
     pub archive_rounds: u64,
     /// Whether leaders are spread over the nodes at the beginning, as `usher init` does, and therefore return to
     /// a node that was away. Reveals conflicts between the placement reconciler and faults that move the same
     /// leader.
     pub spread: bool,
-    /// Shard nodes that join, are drained, return and leave (`world/scale_out.rs`). Reveals replicas that are closed while their
-    /// group counts on them, and leader tasks that read a shard which their node lacks.
+    /// Shard nodes that join, are drained, return and leave (`world/scale_out.rs`). Reveals replicas that are closed
+    /// while their group counts on them, and leader tasks that read a shard which their node lacks.
     pub shard_nodes: usize,
     /// Shards that are added to the running cluster. Reveals groups that are initialized twice, or used too early.
     pub added_shards: u16,
-    /// Whether the first shard nodes and the shards are added before the events are created, so that the sale uses them from its start.
+    /// Whether the first shard nodes and the shards are added before the events are created, so that the sale uses them
+    /// from its start.
     pub scales_out_early: bool,
     /// Percentage of the steps of moves at which a node is killed. Reveals steps that a successor does not continue.
     pub move_crash_percent: u64,
     /// Whether a further event is sold at which every feature crosses shards (`workload/tour.rs`).
     pub tour: bool,
-    /// Whether a tour is sold in phases (`world/phases.rs`). Reveals limits that hold only per night, and passes, shares and codes that
-    /// depend on rules which a shard has not installed yet.
+    /// Whether a tour is sold in phases (`world/phases.rs`). Reveals limits that hold only per night, and passes,
+    /// shares and codes that depend on rules which a shard has not installed yet.
     pub phases: bool,
-    /// Whether a festival is sold (`workload/festival.rs`). Reveals pools that differ after a snapshot, and areas that a shard has not
-    /// installed yet.
+    /// Whether a festival is sold (`workload/festival.rs`). Reveals pools that differ after a snapshot, and areas that
+    /// a shard has not installed yet.
     pub festival: bool,
-    /// Percentage of the entries of claims and transactions at which a leader is killed. Reveals steps that are lost or made twice.
+    /// Percentage of the entries of claims and transactions at which a leader is killed. Reveals steps that are lost or
+    /// made twice.
     pub transaction_crash_percent: u64,
-    /// Front nodes, which get most requests, and are killed and disconnected. Reveals views that understate their age, and
-    /// forwarded requests that take effect twice.
+    /// Front nodes, which get most requests, and are killed and disconnected. Reveals views that understate their age,
+    /// and forwarded requests that take effect twice.
     pub fronts: usize,
 }
 
@@ -641,8 +646,8 @@ impl Scenario {
         self.shards + self.added_shards
     }
 
-    /// Whether an event is archived. The commands that restore it need the usual size limit, and in runs with orders across shards
-    /// every order has to stay paid.
+    /// Whether an event is archived. The commands that restore it need the usual size limit, and in runs with orders
+    /// across shards every order has to stay paid.
     pub fn has_archive(&self) -> bool {
         self.archive_rounds > 0
             && self.cross_shard_orders == 0

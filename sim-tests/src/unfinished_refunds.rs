@@ -8,8 +8,8 @@ use ledger::{BuyerId, Command, Ledger, Money, OrderId};
 
 const CLERK: BuyerId = BuyerId(1);
 
-/// Requests for refunds that pause, and payouts for orders that stay `refunding` until a clerk has paid. Before that, a clerk
-/// releases the orders for which a debit on a bank statement still needs a decision.
+/// Requests for refunds that pause, and payouts for orders that stay `refunding` until a clerk has paid. Before that, a
+/// clerk releases the orders for which a debit on a bank statement still needs a decision.
 pub fn commands(ledger: &Ledger) -> Vec<Command> {
     let events = ledger.events();
     let paused = events.flat_map(|event| ledger.paused_refunds(event.plan.event));

@@ -90,7 +90,8 @@ const TIMEOUT: Duration = Duration::from_secs(15);
 /// Path under which a node accepts an encoded command: `PROPOSE/shard`.
 pub const PROPOSE: &str = "/simulator/propose";
 
-/// The index of the first shard node. The machines before it are core nodes and their spares, and fronts follow the shard nodes.
+/// The index of the first shard node. The machines before it are core nodes and their spares, and fronts follow the
+/// shard nodes.
 pub fn first_shard_node(scenario: &Scenario) -> usize {
     scenario.nodes + SPARE_MACHINES
 }

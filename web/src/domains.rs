@@ -1,5 +1,5 @@
-//! The pages of a house's domain (ADR 0141). Those that are not registered for all domains, such as the back office and the scanner, do
-//! not exist there.
+//! The pages of a house's domain (ADR 0141). Those that are not registered for all domains, such as the back office and
+//! the scanner, do not exist there.
 //!
 //! Pages get their data from the API, which leaves out other houses.
 
@@ -17,8 +17,8 @@ use crate::shop::api_client::ApiClient;
 /// The state of the middleware.
 pub(crate) struct HousePages {
     state: AppState,
-    /// The first segments of the API's paths and of the pages for all domains. Other paths below them also pass, so that they get the
-    /// same redirect or problem document as at the operator's domain.
+    /// The first segments of the API's paths and of the pages for all domains. Other paths below them also pass, so
+    /// that they get the same redirect or problem document as at the operator's domain.
     segments: BTreeSet<String>,
     /// The routes below these segments that only the operator's domain has.
     excluded: Vec<String>,

@@ -77,7 +77,8 @@ impl FrontPages {
         event.is_some_and(|event| self.state.backend.event(event).is_some())
     }
 
-    /// Whether the request selects a house whose profile only core nodes have. A front has those of the events that it sells.
+    /// Whether the request selects a house whose profile only core nodes have. A front has those of the events that it
+    /// sells.
     fn lacks_house(&self, request: &Request) -> bool {
         match self.state.domain(request.headers()) {
             Some(domain) => self.state.backend.house(domain.house).is_none(),

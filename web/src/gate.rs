@@ -1,5 +1,5 @@
-//! The page with which stewards admit people (`assets/gate/`). It is a program of its own in the browser: the server only has its
-//! files, and it works without a connection once it was opened.
+//! The page with which stewards admit people (`assets/gate/`). It is a program of its own in the browser: the server
+//! only has its files, and it works without a connection once it was opened.
 
 use axum::Router;
 use axum::extract::Path;

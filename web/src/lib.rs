@@ -1,12 +1,13 @@
-//! The pages that a sale waits for, and the assets and texts of all pages. The crate `web-back-office` has the other pages.
+//! The pages that a sale waits for, and the assets and texts of all pages. The crate `web-back-office` has the other
+//! pages.
 //!
 //! | module | for | gets its data |
 //! |---|---|---|
 //! | [`shop`] | buyers | on the server, through the typed client of `api-types` |
 //! | [`gate`] | door staff | in the browser, from the public API |
 //!
-//! [`shop`] lists what pages read from the services' context instead of the API. All files are embedded in the program. Pages
-//! contact other origins only for the payment provider's form, a CAPTCHA, and the check of a public draw.
+//! [`shop`] lists what pages read from the services' context instead of the API. All files are embedded in the program.
+//! Pages contact other origins only for the payment provider's form, a CAPTCHA, and the check of a public draw.
 
 mod domains;
 #[doc(hidden)]

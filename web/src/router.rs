@@ -22,8 +22,8 @@ use crate::shop::{
     Pages, Shop, ShopConfig, assets, compression, embed, hall_drawing, pages, payment_module, poster, public_files,
 };
 
-/// The public HTTP API, the shop's pages and those of `back_office`. Unknown paths of the API are answered with a problem document, all others
-/// with a page.
+/// The public HTTP API, the shop's pages and those of `back_office`. Unknown paths of the API are answered with a
+/// problem document, all others with a page.
 pub fn router(state: AppState, config: ShopConfig, back_office: Pages) -> Router {
     let api = api::router(state.clone());
     let documented = api::routes().into_iter().map(|route| route.path);

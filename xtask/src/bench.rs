@@ -1,4 +1,5 @@
-//! `cargo xtask bench`: compares the instructions and allocations of the busiest requests, an arrival and a purchase with recorded figures.
+//! `cargo xtask bench`: compares the instructions and allocations of the busiest requests, an arrival and a purchase
+//! with recorded figures.
 
 use serde_json::Value;
 

@@ -40,7 +40,8 @@ pub fn plain_build(profile: &str) -> Result<PathBuf, String> {
     Ok(program(&target(), profile))
 }
 
-/// The profile `dist` strips the program. This build keeps the symbols for [`split_symbols`], and shares all other crates with it.
+/// The profile `dist` strips the program. This build keeps the symbols for [`split_symbols`], and shares all other
+/// crates with it.
 pub fn cargo_build(profile: &str) -> Command {
     let mut build = cargo(&["build", "--locked", "--profile", profile]);
     build.args(["--package", "usher", "--bin", "usher"]);

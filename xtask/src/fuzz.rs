@@ -1,4 +1,5 @@
-//! `cargo xtask fuzz`: the tests that give parsers input with random changes (`test_changes`), with more seeds than usual.
+//! `cargo xtask fuzz`: the tests that give parsers input with random changes (`test_changes`), with more seeds than
+//! usual.
 
 use crate::runner::named_tests;
 

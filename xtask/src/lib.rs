@@ -56,7 +56,8 @@ enum Command {
     Upgrade(upgrade::Args),
     /// Records a release, so that the tests compare all later ones with it.
     Record(record::Args),
-    /// Compares the instructions and allocations of a reservation, a join and a poll with recorded figures. Needs valgrind.
+    /// Compares the instructions and allocations of a reservation, a join and a poll with recorded figures. Needs
+    /// valgrind.
     Bench(bench::Args),
     /// Checks the dependencies for known vulnerabilities.
     Advisories,

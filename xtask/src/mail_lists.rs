@@ -1,4 +1,5 @@
-//! `cargo xtask mail-domains`: writes the lists of `libs/mail-domains/data/`, whose README names the sources and the rules.
+//! `cargo xtask mail-domains`: writes the lists of `libs/mail-domains/data/`, whose README names the sources and the
+//! rules.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -84,7 +85,8 @@ fn read(path: &Path) -> Result<Domains, String> {
     Ok(text.split_whitespace().map(str::to_lowercase).collect())
 }
 
-/// Adds the domains of swot's tree, in which `uk/ac/ox.txt` stands for `ox.ac.uk`. `parent` is empty, or begins with a dot.
+/// Adds the domains of swot's tree, in which `uk/ac/ox.txt` stands for `ox.ac.uk`. `parent` is empty, or begins with a
+/// dot.
 fn collect(path: &Path, parent: &str, domains: &mut Domains) -> Result<(), String> {
     let name = path.file_name().expect("an entry has a name");
     let name = name.to_string_lossy().to_lowercase();

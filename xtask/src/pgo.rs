@@ -1,4 +1,5 @@
-//! Profile-guided optimization: a first build counts its branches during sales, and a second build is optimized for those counts.
+//! Profile-guided optimization: a first build counts its branches during sales, and a second build is optimized for
+//! those counts.
 //!
 //! The first build runs three benchmark sales. To count the instructions of the result, use Cargo's copy of the program
 //! in `target/HOST/release/deps/`, which has the symbols. `HOST` is the output of `rustc --print host-tuple`.

@@ -1,5 +1,6 @@
-//! `cargo xtask record`: writes the folder of a release, `cli/releases/VERSION-COMMIT`, with which the tests compare all later
-//! programs (`cli/tests/releases`, ADR 0015). It becomes the previous release, the only one whose interfaces are kept.
+//! `cargo xtask record`: writes the folder of a release, `cli/releases/VERSION-COMMIT`, with which the tests compare
+//! all later programs (`cli/tests/releases`, ADR 0015). It becomes the previous release, the only one whose interfaces
+//! are kept.
 
 use std::fs;
 use std::path::PathBuf;

@@ -17,8 +17,8 @@ pub fn program(revision: &str) -> Result<PathBuf, String> {
     if kept.exists() {
         return Ok(kept);
     }
-    // All revisions share their compiled dependencies. Cargo tells their own crates apart only by the times of files, so each
-    // build needs a new checkout.
+    // All revisions share their compiled dependencies. Cargo tells their own crates apart only by the times of files,
+    // so each build needs a new checkout.
     let source = place.join("source");
     if source.exists() {
         std::fs::remove_dir_all(&source).map_err(|error| format!("{}: {error}", source.display()))?;

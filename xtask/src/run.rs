@@ -5,7 +5,8 @@ use std::path::PathBuf;
 use std::process::{Command, ExitStatus};
 use std::time::{Duration, Instant};
 
-/// The workspace's root directory. `cargo run` names it, because checkouts in several folders can share the compiled program.
+/// The workspace's root directory. `cargo run` names it, because checkouts in several folders can share the compiled
+/// program.
 pub fn root() -> PathBuf {
     let manifest = std::env::var_os("CARGO_MANIFEST_DIR");
     let manifest = manifest.unwrap_or_else(|| env!("CARGO_MANIFEST_DIR").into());
@@ -37,8 +38,8 @@ pub fn cargo(words: &[&str]) -> Command {
     let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
     let mut command = Command::new(cargo);
     command.args(words).current_dir(root());
-    // They describe this program. `ring`, and with it most of the workspace, would be built again if they differed from those of
-    // a `cargo test` without xtask.
+    // They describe this program. `ring`, and with it most of the workspace, would be built again if they differed from
+    // those of a `cargo test` without xtask.
     for (name, _) in std::env::vars_os() {
         let text = name.to_string_lossy();
         if text.starts_with("CARGO_PKG_") || text.starts_with("CARGO_MANIFEST_") {

@@ -1,5 +1,5 @@
-//! `cargo xtask seasons`: random seasons over HTTP, whose reports about money are compared with an independent model, or with the
-//! books of Adyen and the bank.
+//! `cargo xtask seasons`: random seasons over HTTP, whose reports about money are compared with an independent model,
+//! or with the books of Adyen and the bank.
 
 use crate::runner::named_tests;
 

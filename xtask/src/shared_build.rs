@@ -1,7 +1,7 @@
 //! The one build from which the program, the lints and the tests come (ADR 0131).
 //!
-//! Cargo compiles a crate again if its features or the compiler's wrapper differ. So all commands get the features of the whole
-//! workspace, with the dependencies of its tests.
+//! Cargo compiles a crate again if its features or the compiler's wrapper differ. So all commands get the features of
+//! the whole workspace, with the dependencies of its tests.
 
 use std::os::unix::process::CommandExt;
 use std::process::Command;

@@ -9,7 +9,8 @@ use crate::sim;
 const LONG_SEEDS: u64 = sim::ROUTE_SEEDS;
 /// The time limit never leaves out one of the first seeds.
 pub const SEEDS_MIN: u64 = 20;
-/// Seeds continue for so long after the time limit while a route has not succeeded. Then the sweep fails, and names the routes.
+/// Seeds continue for so long after the time limit while a route has not succeeded. Then the sweep fails, and names the
+/// routes.
 const ROUTES_GRACE_MINUTES: u64 = 6;
 /// Number of tests whose CPU time is printed after each tier.
 const LARGEST: usize = 30;
@@ -22,8 +23,8 @@ pub struct Args {
     /// Number of simulator seeds. Default: none, and 100 with --long.
     #[arg(long)]
     seeds: Option<u64>,
-    /// After the whole command has run for this many minutes, no seed beyond the first 20 is started. While a route has not
-    /// succeeded, they get 6 more. CI ends after 90.
+    /// After the whole command has run for this many minutes, no seed beyond the first 20 is started. While a route has
+    /// not succeeded, they get 6 more. CI ends after 90.
     #[arg(long, default_value_t = 80)]
     minutes: u64,
 }
@@ -49,8 +50,8 @@ fn run_parts(args: &Args, costs: &mut Costs) -> Result<(), String> {
         return Ok(());
     }
     costs.measure(Part::LongBuild, || {
-        // `--all-targets` would also compile the libraries without unit tests a second time, despite their `test = false`.
-        // The examples of `sim-tests` only call its library, which they would compile once more.
+        // `--all-targets` would also compile the libraries without unit tests a second time, despite their
+        // `test = false`. The examples of `sim-tests` only call its library, which they would compile once more.
         lint(Packages::Except("sim-tests"), &["--examples", "--bench=*"])?;
         sim::build(seeds)
     })?;

@@ -1,4 +1,5 @@
-//! `cargo xtask upgrade`: rolling upgrades from the previous release to this program, there and back, while a cluster sells.
+//! `cargo xtask upgrade`: rolling upgrades from the previous release to this program, there and back, while a cluster
+//! sells.
 
 use std::process::Command;
 

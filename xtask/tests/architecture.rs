@@ -198,7 +198,8 @@ struct Module {
     exports: BTreeMap<String, Vec<String>>,
     /// Absolute paths that the module uses.
     uses: BTreeSet<Vec<String>>,
-    /// The methods that the module gives a context of the services, and those that it calls on one. They need no import.
+    /// The methods that the module gives a context of the services, and those that it calls on one. They need no
+    /// import.
     methods: BTreeSet<String>,
     calls: BTreeSet<String>,
 }

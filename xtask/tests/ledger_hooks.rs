@@ -1,7 +1,7 @@
 //! Goal: the core of the ledger neither calls a side feature nor touches one of its tables.
 //!
-//! Method: a method of `Ledger` or a field needs no import, so the test compares names. It collects those that the side features
-//! define, and looks for them in the core. `ledger/src/lib.rs` states which folder is which.
+//! Method: a method of `Ledger` or a field needs no import, so the test compares names. It collects those that the side
+//! features define, and looks for them in the core. `ledger/src/lib.rs` states which folder is which.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -52,7 +52,8 @@ pub fn tokens(text: &str) -> Vec<&str> {
     pieces.filter(|it| !it.trim().is_empty()).collect()
 }
 
-/// The functions that a file of a side feature offers to other folders, except the methods of the features' own `types` that get no ledger.
+/// The functions that a file of a side feature offers to other folders, except the methods of the features' own `types`
+/// that get no ledger.
 fn functions<'a>(path: &str, text: &'a str, types: &BTreeSet<&str>) -> Vec<&'a str> {
     let mut names = Vec::new();
     // Only items at the top level end in the first column.

@@ -1,7 +1,7 @@
 //! Goal: a reset of the clock moves the deadlines in the ledger's lists (ADR 0002).
 //!
-//! Method: the entry of a row with `rewind: None` may have no `Timestamp` field but `at`, the time of a past change. Nested types are
-//! not read.
+//! Method: the entry of a row with `rewind: None` may have no `Timestamp` field but `at`, the time of a past change.
+//! Nested types are not read.
 
 use crate::ledger_hooks::{sources, tokens};
 

@@ -1,7 +1,7 @@
 //! Goal: no caller takes an absent replica for absent data.
 //!
-//! Method: a read of a replica returns a `Result`, but the compiler cannot forbid `.ok()` on it. So the sources are searched for
-//! reads whose error is neither passed on nor handled in a branch of its own.
+//! Method: a read of a replica returns a `Result`, but the compiler cannot forbid `.ok()` on it. So the sources are
+//! searched for reads whose error is neither passed on nor handled in a branch of its own.
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,5 +1,5 @@
-//! Goal: no area loses its test with real nodes in the first tier because that test was renamed. nextest accepts a filter that matches
-//! nothing.
+//! Goal: no area loses its test with real nodes in the first tier because that test was renamed. nextest accepts a
+//! filter that matches nothing.
 
 use std::path::Path;
 

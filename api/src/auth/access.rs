@@ -1,5 +1,5 @@
-//! Access rules of routes. The route table (`app/api-types/src/routes/`) gives each route one; the middleware around the
-//! route ([`crate::guard`]) enforces it before the handler runs.
+//! Access rules of routes. The route table (`app/api-types/src/routes/`) gives each route one; the middleware around
+//! the route ([`crate::guard`]) enforces it before the handler runs.
 
 use base::identity::Role;
 use base::identity::Role::{Buyer, Gate, Operator, Organizer, ReadOnly};

@@ -1,7 +1,7 @@
 //! Authentication. People send the token of a session of this cluster ([`session_token`]), or a bearer token of the
-//! operator's identity provider ([`jwt`]); the ledger stores no more of them than a [`BuyerId`]. Programs of organizers,
-//! operators and gates may send an API key of the cluster instead ([`key`]). [`access`] says which roles may call which
-//! routes, and [`rights`] what their callers may do for which house.
+//! operator's identity provider ([`jwt`]); the ledger stores no more of them than a [`BuyerId`]. Programs of
+//! organizers, operators and gates may send an API key of the cluster instead ([`key`]). [`access`] says which roles
+//! may call which routes, and [`rights`] what their callers may do for which house.
 
 pub mod access;
 
@@ -44,7 +44,8 @@ impl FromRequestParts<AppState> for Caller {
 }
 
 impl AppState {
-    /// Authenticates the sender of a request by its token or API key. It must belong to the request's domain (ADR 0141).
+    /// Authenticates the sender of a request by its token or API key. It must belong to the request's domain (ADR
+    /// 0141).
     pub fn caller(&self, headers: &HeaderMap) -> Result<Caller, Problem> {
         let credential = bearer(headers)?;
         let caller = if credential.starts_with(PREFIX) {

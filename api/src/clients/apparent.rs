@@ -1,7 +1,7 @@
 //! The client that seems to have sent a request.
 //!
-//! Behind an unknown proxy it is the address that the proxy reports last. Whoever connects directly can invent that one, so it
-//! serves to share something out among clients, and not to refuse anybody for good.
+//! Behind an unknown proxy it is the address that the proxy reports last. Whoever connects directly can invent that
+//! one, so it serves to share something out among clients, and not to refuse anybody for good.
 
 use std::convert::Infallible;
 

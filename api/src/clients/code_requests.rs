@@ -1,5 +1,5 @@
-//! Rate limit of sign-in codes per client address. Each request sends an email to an address that the client chooses, so without a
-//! limit one client could send many.
+//! Rate limit of sign-in codes per client address. Each request sends an email to an address that the client chooses,
+//! so without a limit one client could send many.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};

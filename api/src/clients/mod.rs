@@ -1,8 +1,9 @@
 //! Limits for one client address: connections, event streams and sign-in codes.
 //!
-//! Without these limits one address could take all connections of the node, and buyers would find it unreachable.
-//! A listener that other machines reach has a list of trusted proxies. One on loopback needs none: whatever connects to
-//! it counts as a proxy. Requests for which a proxy names no client are not limited, because all buyers would count as one.
+//! Without these limits one address could take all connections of the node, and buyers would find it unreachable. A
+//! listener that other machines reach has a list of trusted proxies. One on loopback needs none: whatever connects to
+//! it counts as a proxy. Requests for which a proxy names no client are not limited, because all buyers would count as
+//! one.
 //!
 //! A client without a proxy takes a connection for as long as it is open. The connections of a trusted proxy are not
 //! limited; there, each running request counts as a connection of the client that the proxy reports.
@@ -156,8 +157,8 @@ impl Clients {
         Ok(count)
     }
 
-    /// Counts a request towards the budget of its sender; `identified` is `None` for those who have not signed in. `None` if
-    /// there is no limit: for some classes, and for networks if the client is unknown.
+    /// Counts a request towards the budget of its sender; `identified` is `None` for those who have not signed in.
+    /// `None` if there is no limit: for some classes, and for networks if the client is unknown.
     ///
     /// # Errors
     /// The sender has used up the budget.
@@ -192,8 +193,9 @@ impl Clients {
         Some(Sender::Network(AddressBlock::of_network(client?)))
     }
 
-    /// The address that limits apply to. `None` if a proxy names no client. Without a list, also for addresses that may be a proxy's:
-    /// that of another machine which sends the request, as through a front, and an internal one that is reported.
+    /// The address that limits apply to. `None` if a proxy names no client. Without a list, also for addresses that may
+    /// be a proxy's: that of another machine which sends the request, as through a front, and an internal one that is
+    /// reported.
     fn client(&self, extensions: &Extensions, headers: &HeaderMap) -> Option<IpAddr> {
         let &Peer(peer) = extensions.get()?;
         if !self.is_proxy(peer) {
@@ -208,7 +210,8 @@ impl Clients {
         is_named.then_some(client)
     }
 
-    /// The address of the connection, if the operator has not confirmed that the addresses that it reports can be trusted.
+    /// The address of the connection, if the operator has not confirmed that the addresses that it reports can be
+    /// trusted.
     pub(crate) fn unlisted_peer(&self, extensions: &Extensions) -> Option<AddressBlock> {
         let &Peer(peer) = extensions.get()?;
         (!self.are_listed).then(|| AddressBlock::of_client(peer))

@@ -1,7 +1,7 @@
 //! Reads that follow a write. A front's views are some 100 ms old, so a client would not see its own change.
 //!
-//! For a moment after each write, reads are forwarded instead. A budget bounds their rate, so during a busy sale almost all reads
-//! still come from the views. Their answers state their age.
+//! For a moment after each write, reads are forwarded instead. A budget bounds their rate, so during a busy sale almost
+//! all reads still come from the views. Their answers state their age.
 
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
@@ -16,7 +16,8 @@ const READ_INTERVAL: Duration = Duration::from_millis(20);
 /// How far the reads may be ahead of that rate.
 const BURST: Duration = Duration::from_secs(4);
 
-/// Beginnings of the paths for signing in and joining. Views have no people, and give the right position also for a join that they lack.
+/// Beginnings of the paths for signing in and joining. Views have no people, and give the right position also for a
+/// join that they lack.
 const ARRIVAL_PATHS: [&str; 4] = ["/signin", "/api/v1/signin/", "/api/v1/sessions/", "/api/v1/queue/join"];
 
 /// Whether a request is a write that the client's next read from a view could miss.

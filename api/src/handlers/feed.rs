@@ -1,7 +1,8 @@
 //! Handler of the feed: pages, long polls and server-sent events.
 //!
-//! Long polls and streams wait in the body of the response. So they count as streams, and not as running requests, whose limit buyers
-//! need. Errors have a status only before that; a later one ends the response, and the client's next request reports it.
+//! Long polls and streams wait in the body of the response. So they count as streams, and not as running requests,
+//! whose limit buyers need. Errors have a status only before that; a later one ends the response, and the client's next
+//! request reports it.
 
 use std::convert::Infallible;
 use std::time::Duration;
@@ -113,8 +114,8 @@ impl Waiting {
     }
 }
 
-/// A server-sent event for each fact of the page after `cursor`. The last frame has no data: it keeps the connection alive, and moves
-/// the client's cursor past the facts that were skipped.
+/// A server-sent event for each fact of the page after `cursor`. The last frame has no data: it keeps the connection
+/// alive, and moves the client's cursor past the facts that were skipped.
 fn frames(mut cursor: Cursor, page: &FactPage) -> Bytes {
     let mut frames = String::new();
     for fact in &page.facts {

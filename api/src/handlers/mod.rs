@@ -1,5 +1,5 @@
-//! Handlers of the routes that need more than a call of their service: headers, files, several statuses, or a cache of the node. Each is
-//! named like its route, and gets the arguments that its row in `app/api-types/src/routes/` lists.
+//! Handlers of the routes that need more than a call of their service: headers, files, several statuses, or a cache of
+//! the node. Each is named like its route, and gets the arguments that its row in `app/api-types/src/routes/` lists.
 
 pub mod accounts;
 pub mod after_sale;

@@ -1,7 +1,7 @@
 //! Calls the busiest routes without axum's router, which clones and boxes several services for each request.
 //!
-//! Guard, extractors and handlers are those of the router. Only requests in their usual form are taken, so the router still answers
-//! other methods, escaped paths and malformed ids.
+//! Guard, extractors and handlers are those of the router. Only requests in their usual form are taken, so the router
+//! still answers other methods, escaped paths and malformed ids.
 //!
 //! `api/tests/direct_routes.rs` compares both ways. Cheaper layers within axum would keep its matching and boxing, and
 //! an own HTTP parser would gain little: hyper takes less than a tenth of a reservation.

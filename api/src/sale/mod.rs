@@ -1,7 +1,8 @@
 //! The routes that a sale needs at full speed, with their caches.
 //!
-//! Every buyer of a busy sale calls them, most of them many times. They are kept apart from [`crate::handlers`], so that
-//! their cost and the state that they depend on can be seen in one place. Their rows in `app/api-types/src/routes/` have the property `sale`.
+//! Every buyer of a busy sale calls them, most of them many times. They are kept apart from [`crate::handlers`], so
+//! that their cost and the state that they depend on can be seen in one place. Their rows in
+//! `app/api-types/src/routes/` have the property `sale`.
 //!
 //! | module | contents |
 //! |---|---|

@@ -1,7 +1,7 @@
 //! Cache of rendered events: the latest answer about each is used again until something in it changes.
 //!
-//! When a sale opens, many more people look at an event than seats change, and most of the cost of an answer is its JSON
-//! document.
+//! When a sale opens, many more people look at an event than seats change, and most of the cost of an answer is its
+//! JSON document.
 
 use std::sync::Arc;
 

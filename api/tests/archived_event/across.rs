@@ -1,5 +1,5 @@
-//! Goal: what is read across events is the same before archiving, in the archive and after a restore, and is refused rather than
-//! incomplete.
+//! Goal: what is read across events is the same before archiving, in the archive and after a restore, and is refused
+//! rather than incomplete.
 //!
 //! Method: one event is sold online in January, and another at the counter in January and February.
 

@@ -1,4 +1,5 @@
-//! Goal: buyers' lists keep the orders and tickets of archived events, without a read model that has them and without loading a file.
+//! Goal: buyers' lists keep the orders and tickets of archived events, without a read model that has them and without
+//! loading a file.
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;

@@ -98,7 +98,8 @@ async fn only_its_house_archives_an_event_and_a_refusal_states_the_reason() {
     assert!(actions.ends_with(&["event.archive", "event.restore"]), "{actions:?}");
 }
 
-/// Regression: a slice kept the version at which it was archived, and refused the commands of later ones with `VersionOld`.
+/// Regression: a slice kept the version at which it was archived, and refused the commands of later ones with
+/// `VersionOld`.
 #[tokio::test]
 async fn an_archived_event_decides_by_the_present_cluster_version() {
     let backend = LocalBackend::at_version(SHARDS, version::PREVIOUS);

@@ -1,5 +1,5 @@
-//! Goal: every read of an event has the same answer before archiving, in the archive and after a restore. Without the replica of a
-//! shard it has that answer or none.
+//! Goal: every read of an event has the same answer before archiving, in the archive and after a restore. Without the
+//! replica of a shard it has that answer or none.
 //!
 //! Method: the requests follow from the route table. The clock is stopped, and each reading has empty caches.
 

@@ -1,4 +1,5 @@
-//! Goal: a report of the payment provider about an archived order is recorded if it is new, and otherwise changes and refunds nothing.
+//! Goal: a report of the payment provider about an archived order is recorded if it is new, and otherwise changes and
+//! refunds nothing.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;

@@ -1,7 +1,7 @@
 //! Goal: each recipient gets a settlement once every morning, until the morning after the event.
 //!
-//! Method: the clock is moved, and a new mail source sends what is due, as a new leader would. The server starts on 15 January 2027 at
-//! 09:00 in Berlin.
+//! Method: the clock is moved, and a new mail source sends what is due, as a new leader would. The server starts on 15
+//! January 2027 at 09:00 in Berlin.
 
 use back_office::event_settlement::SettlementMails;
 use mail::{MailSource, Message};

@@ -1,6 +1,8 @@
-//! Goal: the settlement of an event has the figures that an accountant would calculate, in every format and also from the archive.
+//! Goal: the settlement of an event has the figures that an accountant would calculate, in every format and also from
+//! the archive.
 //!
-//! Method: one story with literal figures. The random seasons (`cli/tests/seasons/settlement.mjs`) and `mixed_sales` compare many more.
+//! Method: one story with literal figures. The random seasons (`cli/tests/seasons/settlement.mjs`) and `mixed_sales`
+//! compare many more.
 
 mod mails;
 
@@ -24,7 +26,8 @@ fn row(ticket_type: &str, price: u64, [sold, scanned]: [u32; 2], amounts: Value)
     json!({"tier": "", "ticket_type": ticket_type, "price": price, "sold": sold, "scanned": scanned, "amounts": amounts})
 }
 
-/// Stalls of 20 seats at €68 or €48 and a floor for 100 at €18.50. Prices contain a fee of €2 and 7 % VAT, and a return costs 10 %.
+/// Stalls of 20 seats at €68 or €48 and a floor for 100 at €18.50. Prices contain a fee of €2 and 7 % VAT, and a return
+/// costs 10 %.
 async fn show(server: &TestServer) -> String {
     let mut tax = crate::issued_documents::tax();
     (tax["rates"], tax["fee"]) = (json!([{"rate": 700}]), json!({"amount": 200, "tax": {"rate": 1900}}));

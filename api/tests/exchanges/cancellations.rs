@@ -1,4 +1,5 @@
-//! Goal: after an exchange, a cancelled date refunds the original online payment exactly once, and only a failed refund is a debt.
+//! Goal: after an exchange, a cancelled date refunds the original online payment exactly once, and only a failed refund
+//! is a debt.
 //!
 //! Method: the tests take the steps of the leader's task one by one.
 

@@ -1,4 +1,5 @@
-//! Goal: chargebacks, failed debits and refunds in the provider's dashboard have the same effect after an exchange as without one.
+//! Goal: chargebacks, failed debits and refunds in the provider's dashboard have the same effect after an exchange as
+//! without one.
 
 use std::time::Duration;
 

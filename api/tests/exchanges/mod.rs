@@ -1,4 +1,5 @@
-//! Goal: an exchange gives the buyer exactly one of two tickets, posts only the difference, and keeps their claim to real money.
+//! Goal: an exchange gives the buyer exactly one of two tickets, posts only the difference, and keeps their claim to
+//! real money.
 //!
 //! Method: Ann buys two seats at €50 online. The second date has seats at €60 and €30, and children pay €20 at both.
 

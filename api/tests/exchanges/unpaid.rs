@@ -1,4 +1,5 @@
-//! Goal: a ticket scans as unpaid exactly while a bank or the provider's dashboard has left no money for it, also after an exchange.
+//! Goal: a ticket scans as unpaid exactly while a bank or the provider's dashboard has left no money for it, also after
+//! an exchange.
 
 use catalogue::text;
 use sale::payment_notices::carry_losses;

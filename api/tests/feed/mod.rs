@@ -1,4 +1,5 @@
-//! Goal: a reader of the feed gets every fact of its scope once and no other, and is told when its cursor cannot be served.
+//! Goal: a reader of the feed gets every fact of its scope once and no other, and is told when its cursor cannot be
+//! served.
 
 mod facts;
 mod waiting;

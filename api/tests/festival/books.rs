@@ -8,7 +8,8 @@ use test_server::server::request;
 
 use super::Festival;
 
-/// The event has 19 % and a fee of 2.00. Weekend has 7 %, Parking 10 % and Donation no tax. Lawn is a plain standing section.
+/// The event has 19 % and a fee of 2.00. Weekend has 7 %, Parking 10 % and Donation no tax. Lawn is a plain standing
+/// section.
 async fn taxed() -> Festival {
     Festival::with(|event| {
         event["about"]["tax"] = json!({

@@ -1,4 +1,5 @@
-//! The last adult's ticket leaves its holder only together with the children's tickets, whichever steps the holder takes.
+//! The last adult's ticket leaves its holder only together with the children's tickets, whichever steps the holder
+//! takes.
 
 use serde_json::{Value, json};
 use test_server::server::Answer;

@@ -1,4 +1,5 @@
-//! Goal: a festival sells tiers, day tickets, passes and extras within its capacities, and every other feature knows them.
+//! Goal: a festival sells tiers, day tickets, passes and extras within its capacities, and every other feature knows
+//! them.
 //!
 //! Method: a small festival of three days, and a clock that the test moves. This file has the event and the steps.
 
@@ -70,8 +71,8 @@ impl Festival {
         self.server.post("/api/v1/events", &self.olga, event).await
     }
 
-    /// Days of 14 hours and 10 places each begin at the hours 100, 124 and 148. The sections are Friday, Saturday, Weekend (the first
-    /// tier), "Weekend – Regular", "Weekend – Late", Crew, Guests, Camping, Parking and Donation.
+    /// Days of 14 hours and 10 places each begin at the hours 100, 124 and 148. The sections are Friday, Saturday,
+    /// Weekend (the first tier), "Weekend – Regular", "Weekend – Late", Crew, Guests, Camping, Parking and Donation.
     pub fn request(&self) -> Value {
         let day = |name, hour| json!({"name": name, "starts_at": self.at_hour(hour), "ends_at": self.at_hour(hour + 14), "capacity": 10});
         let (all, child) = (["Friday", "Saturday", "Sunday"], json!({"Child": 0}));

@@ -151,7 +151,8 @@ async fn copies_that_go_on_sale_with_the_original_share_the_times_of_its_areas()
         it["areas"][2]["opens_at"] = opens_at;
     };
     festival.publish(change).await;
-    // The copy's start and opening, and the opening of its area. The second sale is a later one; the third date is too early.
+    // The copy's start and opening, and the opening of its area. The second sale is a later one; the third date is too
+    // early.
     for (start, opening, area) in [(200, 0, 40), (400, 300, 340), (39, 0, -21)] {
         let [start, opening] = [start, opening].map(|it| festival.at_hour(it));
         let copy = json!({"copy_of": festival.event, "starts_at": start, "opens_at": opening});

@@ -1,5 +1,5 @@
-//! Every route of organizers, called by limited members. A new route counts as one about an event unless it is listed here.
-//! `requests.json` has the queries and bodies that routes need; the default body is `{}`.
+//! Every route of organizers, called by limited members. A new route counts as one about an event unless it is listed
+//! here. `requests.json` has the queries and bodies that routes need; the default body is `{}`.
 
 use api::Route;
 use api::auth::access::Access;

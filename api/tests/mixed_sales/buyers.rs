@@ -64,7 +64,8 @@ impl Sale {
         })
     }
 
-    /// An admitted fan reserves tickets, often with extras. Often a fan who can still buy wants two places where a ticket is listed.
+    /// An admitted fan reserves tickets, often with extras. Often a fan who can still buy wants two places where a
+    /// ticket is listed.
     pub async fn reserve(&mut self) -> Option<Effect> {
         let listed = self
             .rng
@@ -125,7 +126,8 @@ impl Sale {
         Some(answer.map_or(Effect::Refused, |_| Effect::Changed(at, order, Edit::SetType(new))))
     }
 
-    /// The buyer replaces the order by one with another number of an extra. A new buyer uses their own admission, if they have one.
+    /// The buyer replaces the order by one with another number of an extra. A new buyer uses their own admission, if
+    /// they have one.
     pub async fn change_extras(&mut self) -> Option<Effect> {
         let (at, mut order) = self.any_order(State::Held)?;
         let (buyer, extra) = (order.buyer?, self.rng.one_of(&EXTRAS));

@@ -1,5 +1,5 @@
-//! Steps of the box office, which changes its own reservations and orders that wait for a bank transfer. Each returns `None` if no
-//! order suits it.
+//! Steps of the box office, which changes its own reservations and orders that wait for a bank transfer. Each returns
+//! `None` if no order suits it.
 
 use catalogue::text;
 use ledger::Timestamp;

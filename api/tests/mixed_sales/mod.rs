@@ -1,9 +1,9 @@
-//! Goal (P1, P7): whatever buyers and clerks do, every admission, share, tier and day stays within its limit, and a change of an order
-//! leaves its other lines alone.
+//! Goal (P1, P7): whatever buyers and clerks do, every admission, share, tier and day stays within its limit, and a
+//! change of an order leaves its other lines alone.
 //!
-//! Method: one seed is the sale of a small tour of festivals in three phases, with random requests to the API. After each step, the test
-//! compares all orders with its own record, and counts their lines. It reads no counter of the ledger. `LEDGER_SALES` sets the number
-//! of seeds.
+//! Method: one seed is the sale of a small tour of festivals in three phases, with random requests to the API. After
+//! each step, the test compares all orders with its own record, and counts their lines. It reads no counter of the
+//! ledger. `LEDGER_SALES` sets the number of seeds.
 
 mod buyers;
 mod clerks;

@@ -31,7 +31,8 @@ pub struct Order {
     pub state: State,
     /// Index of the account; `None` for a customer of the box office.
     pub buyer: Option<usize>,
-    /// Index of the admission that has bought it. `None` if a clerk has opened or changed it, because clerks may exceed limits.
+    /// Index of the admission that has bought it. `None` if a clerk has opened or changed it, because clerks may exceed
+    /// limits.
     pub admission: Option<usize>,
     pub content: Content,
 }
@@ -70,7 +71,8 @@ fn require(holds: bool, detail: impl FnOnce() -> String) -> Result<(), Violation
 }
 
 impl Record {
-    /// Checks that `effect` explains every difference between the record and the held and paid orders in `shown`, and records them.
+    /// Checks that `effect` explains every difference between the record and the held and paid orders in `shown`, and
+    /// records them.
     pub fn update(
         &mut self,
         effect: Effect,

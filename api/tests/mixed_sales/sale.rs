@@ -290,7 +290,8 @@ impl Sale {
         }
     }
 
-    /// Waits until no message, payment or deadline is due. A reservation across shards is answered while its order is still opening.
+    /// Waits until no message, payment or deadline is due. A reservation across shards is answered while its order is
+    /// still opening.
     async fn settle(&self) {
         let backend = &self.tour.server.backend;
         let now = backend.now();
@@ -310,7 +311,8 @@ impl Sale {
         panic!("{}\nThe shards stay busy.", self.log.join("\n"));
     }
 
-    /// All orders that have places, as the API shows them. A request for each would take too long, and miss those that no answer named.
+    /// All orders that have places, as the API shows them. A request for each would take too long, and miss those that
+    /// no answer named.
     fn read_orders(&self) -> BTreeMap<String, Content> {
         let (server, mut shown) = (&self.tour.server, BTreeMap::new());
         for (night, event) in self.tour.nights.iter().enumerate() {

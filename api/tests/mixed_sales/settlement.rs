@@ -1,4 +1,5 @@
-//! The settlements of the nights and of the tour, compared with the test's record and with the running totals of the journal.
+//! The settlements of the nights and of the tour, compared with the test's record and with the running totals of the
+//! journal.
 
 use api_types::client::calls;
 use api_types::event_settlement::{EventSettlement, EventSettlementQuery};

@@ -10,7 +10,8 @@ pub struct Client<'a> {
     pub token: &'a str,
 }
 
-/// The answer if Usher has accepted the request. Only a conflict and a temporary refusal can be the result of earlier steps.
+/// The answer if Usher has accepted the request. Only a conflict and a temporary refusal can be the result of earlier
+/// steps.
 #[track_caller]
 pub fn accepted(answer: Answer) -> Option<Value> {
     let is_refused = [409, 503].contains(&answer.status.as_u16());

@@ -1,12 +1,12 @@
 //! Goal: for a purchase and its exchanges, with any order, delay or repetition of webhooks, and restores at any point:
 //!
-//! 1. Usher pays no money or credit beyond what is due, less what has gone back or is on its way. It voids no ticket unasked unless its
-//!    money has gone back.
+//! 1. Usher pays no money or credit beyond what is due, less what has gone back or is on its way. It voids no ticket
+//!    unasked unless its money has gone back.
 //! 2. At rest, everything due has reached the buyer or is a listed debt, and the books equal the provider's.
 //!
-//! Method: sequences of steps by people, the provider and an operator run against the real gateways, payment worker, services and
-//! ledgers, with the stand-ins for Stripe and Adyen. People use the HTTP API. What is due and what has gone back follows from the
-//! stand-ins' books and the test's own counts.
+//! Method: sequences of steps by people, the provider and an operator run against the real gateways, payment worker,
+//! services and ledgers, with the stand-ins for Stripe and Adyen. People use the HTTP API. What is due and what has
+//! gone back follows from the stand-ins' books and the test's own counts.
 //!
 //! `outflows::random` runs 200 seeds, or `OUTFLOW_SEQUENCES` from `OUTFLOW_SEED` on. `outflows::short` is ignored by
 //! default: it runs all sequences of four steps with every order of webhooks, which takes hours, or minutes with
@@ -42,8 +42,8 @@ fn variable<T: serde::de::DeserializeOwned>(name: &str) -> Option<T> {
     Some(serde_json::from_str(&text).unwrap_or_else(|error| panic!("{name}: {error}")))
 }
 
-/// Each kind of step has to happen, so that refusals alone cannot keep the invariants. `OUTFLOW_SEQUENCES` and `OUTFLOW_SEED` set the
-/// number of sequences and the first seed.
+/// Each kind of step has to happen, so that refusals alone cannot keep the invariants. `OUTFLOW_SEQUENCES` and
+/// `OUTFLOW_SEED` set the number of sequences and the first seed.
 #[test]
 fn random_sequences_keep_both_invariants() {
     if let Some(sequence) = variable(SEQUENCE) {

@@ -1,7 +1,7 @@
 //! A node without replication, and an operator's actions on it.
 //!
-//! Only this file calls Usher's services directly. It stands for the crate `server`, whose leader tasks need Raft: it has to start what
-//! they start for payments.
+//! Only this file calls Usher's services directly. It stands for the crate `server`, whose leader tasks need Raft: it
+//! has to start what they start for payments.
 
 use std::sync::Arc;
 use std::time::Duration;

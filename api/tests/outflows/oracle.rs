@@ -129,8 +129,8 @@ impl Oracle {
         self.require_no_excess(returned.actual - excused + self.paid_directly())
     }
 
-    /// After Usher has paid only cash. The cash surcharge of a ticket goes back with that ticket, even if the bank has taken the money of
-    /// the other one, as long as the buyer gets no more than they have paid.
+    /// After Usher has paid only cash. The cash surcharge of a ticket goes back with that ticket, even if the bank has
+    /// taken the money of the other one, as long as the buyer gets no more than they have paid.
     pub fn check_cash(&self, returned: Returned) -> Result<(), Violation> {
         let back = returned.actual + self.paid_directly();
         if self.counts.cash <= self.ended_surcharges() && back <= self.counts.paid {
@@ -146,7 +146,8 @@ impl Oracle {
         self.require_no_excess(known + self.paid_directly() - self.counts.credit)
     }
 
-    /// After Usher has voided a ticket that is not in [`Self::requested`]. Its cash surcharge becomes a debt, which is checked at rest.
+    /// After Usher has voided a ticket that is not in [`Self::requested`]. Its cash surcharge becomes a debt, which is
+    /// checked at rest.
     pub fn check_voiding(&self, returned: Returned) -> Result<(), Violation> {
         let excused = returned.unreported_ends * u64::from(self.is_unreadable);
         let back = returned.actual + excused + self.paid_directly() + self.cash_lost;

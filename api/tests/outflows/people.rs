@@ -198,8 +198,8 @@ impl World {
         open.first().map(drop)
     }
 
-    /// The check after a restore, as `docs/organizers/payout-files.md` describes it. Every debit is a refund. One that Usher
-    /// refuses to record stays undecided, and suspends its order.
+    /// The check after a restore, as `docs/organizers/payout-files.md` describes it. Every debit is a refund. One that
+    /// Usher refuses to record stays undecided, and suspends its order.
     pub async fn check_bank(&self) {
         let clerk = self.clerk();
         clerk.import(self.bank.statement()).await;

@@ -1,7 +1,7 @@
 //! The steps of a sequence, and random sequences.
 //!
-//! Every step is possible in every state: it does nothing if its object is missing or Usher refuses it. Any part of a sequence is
-//! therefore a sequence too.
+//! Every step is possible in every state: it does nothing if its object is missing or Usher refuses it. Any part of a
+//! sequence is therefore a sequence too.
 
 use serde::{Deserialize, Serialize};
 use test_ledger::Rng;
@@ -113,7 +113,8 @@ pub const RESTORES: &[Step] = &[Backup, Restore, Resume, Decide];
 pub const ALL: &[&[Step]] = &[
     PEOPLE, DELAYS, EXPIRY, WEBHOOKS, DASHBOARD, FAILURES, DISPUTES, RESTORES,
 ];
-/// The steps of the enumeration besides webhooks: one variant of each kind, because each further one multiplies the sequences.
+/// The steps of the enumeration besides webhooks: one variant of each kind, because each further one multiplies the
+/// sequences.
 pub const ENUMERATED: &[Step] = &[
     Refund(0),
     Refund(1),
@@ -167,7 +168,8 @@ pub struct Sequence {
 impl Sequence {
     const STEPS_MAX: usize = 40;
 
-    /// Each seed leaves out half of the steps. Otherwise a cancellation or a chargeback would end nearly every purchase early.
+    /// Each seed leaves out half of the steps. Otherwise a cancellation or a chargeback would end nearly every purchase
+    /// early.
     pub fn random(seed: u64, methods: &[Method], groups: &[&[Step]]) -> Self {
         let rng = Rng::new(seed);
         let method = rng.one_of(methods);

@@ -476,7 +476,8 @@ async fn later_events_decide_about_calls_whose_own_result_is_missing_or_a_refusa
         assert_eq!(order.money("failed").await, 10_000);
     }
 
-    // The money has gone back with a refund that Usher does not know yet, so the debt is held until its webhook covers it.
+    // The money has gone back with a refund that Usher does not know yet, so the debt is held until its webhook covers
+    // it.
     let (cem, payment) = sale.buy(5, "ideal").await;
     sale.account().refund_in_customer_area(&payment, 10_000).unwrap();
     let tickets = cem.show().await["ticket_ids"].clone();

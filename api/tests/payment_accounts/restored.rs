@@ -1,4 +1,5 @@
-//! Goal: a restored shop shows what it has lost, holds only the orders that need a decision, and returns lost payments when it resumes.
+//! Goal: a restored shop shows what it has lost, holds only the orders that need a decision, and returns lost payments
+//! when it resumes.
 //!
 //! Method: the provider keeps its books while the shop goes back to a backup.
 

@@ -282,7 +282,8 @@ async fn a_price_below_the_minimum_is_refused_before_the_payment_begins() {
     assert_eq!(pay().await.expect(200)["status"], "paid");
 }
 
-/// Some methods take the money at the bank. The provider's report completes the order, also if the buyer never comes back.
+/// Some methods take the money at the bank. The provider's report completes the order, also if the buyer never comes
+/// back.
 #[tokio::test]
 async fn an_order_is_paid_when_the_bank_has_taken_the_money_and_the_page_was_closed() {
     let server = TestServer::start().await;

@@ -115,7 +115,8 @@ fn hurry(config: &mut ApiConfig) {
     config.limits.webhook_deadline = Duration::from_millis(500);
 }
 
-/// Lets the sender scan, deliver and commit. It runs on the test's thread, so counting pauses also works on a busy machine.
+/// Lets the sender scan, deliver and commit. It runs on the test's thread, so counting pauses also works on a busy
+/// machine.
 async fn settle() {
     for _ in 0..40 {
         tokio::time::sleep(SCAN_PAUSE).await;

@@ -1,4 +1,5 @@
-//! Phases and tours together with promo codes, credit, transfers, resale, returns, exchanges, chargebacks, invoices and the archive.
+//! Phases and tours together with promo codes, credit, transfers, resale, returns, exchanges, chargebacks, invoices and
+//! the archive.
 
 use serde_json::{Value, json};
 

@@ -123,7 +123,8 @@ async fn one_single_use_code_buys_one_limit_for_any_accounts() {
     buy_for_others(&tour, &tour.admitted(&phase, "ann", code).await).await;
 }
 
-/// A tour with resale, whose sections have 20 places each, and a presale of 2 of them. The section `Floor` is general admission.
+/// A tour with resale, whose sections have 20 places each, and a presale of 2 of them. The section `Floor` is general
+/// admission.
 async fn presale_with_resale() -> (Tour, String) {
     let tour = Tour::with(|night| {
         night["about"]["after_sale"] = json!({"resale": {"kept": 0}});

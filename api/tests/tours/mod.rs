@@ -1,6 +1,8 @@
-//! Goal: the nights of a tour share one queue and one limit, and each phase sells its share to the people who may join it.
+//! Goal: the nights of a tour share one queue and one limit, and each phase sells its share to the people who may join
+//! it.
 //!
-//! Method: a tour of two nights on three shards, with a limit of 4 seats, and a clock that the test moves. This file has the steps.
+//! Method: a tour of two nights on three shards, with a limit of 4 seats, and a clock that the test moves. This file
+//! has the steps.
 
 mod ballot;
 mod data;

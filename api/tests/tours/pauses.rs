@@ -15,7 +15,8 @@ async fn change_tour(tour: &Tour, action: &str) {
     assert_eq!(answer.status, 204);
 }
 
-/// Resuming stopped a night that was opened early and reopened one that was paused on its own. A night opened during the pause.
+/// Resuming stopped a night that was opened early and reopened one that was paused on its own. A night opened during
+/// the pause.
 #[tokio::test]
 async fn resuming_a_tour_returns_each_night_to_its_state_before_the_pause() {
     let mut tour = Tour::new().await;
@@ -109,7 +110,8 @@ async fn a_phase_is_paused_when_the_sale_of_its_last_unpaused_night_ends() {
     tour.wait_for(&queue, "", is_selling).await;
 }
 
-/// A pause used up the turns of those who were admitted. Ann has reserved before the pause, so her home shard has her turn too.
+/// A pause used up the turns of those who were admitted. Ann has reserved before the pause, so her home shard has her
+/// turn too.
 #[tokio::test]
 async fn a_turn_outlasts_every_kind_of_pause_and_then_ends() {
     let mut tour = Tour::new().await;

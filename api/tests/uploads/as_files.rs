@@ -1,5 +1,5 @@
-//! Goal: hall plans and pictures are files, those in the state of an earlier release become files, and a node that lacks the plan
-//! of an event refuses to name its seats.
+//! Goal: hall plans and pictures are files, those in the state of an earlier release become files, and a node that
+//! lacks the plan of an event refuses to name its seats.
 //!
 //! Method: a second server on the same backend stands for another node, whose memory has no documents.
 

@@ -1,7 +1,7 @@
 //! Goal: every route that takes a file reads it within the node's memory budget.
 //!
-//! Method: the test occupies the threads for imports, and sends a file to each such row of the route table. The request has to wait
-//! for them, with its share of the pools `bodies` and `uploads`.
+//! Method: the test occupies the threads for imports, and sends a file to each such row of the route table. The request
+//! has to wait for them, with its share of the pools `bodies` and `uploads`.
 
 use axum::body::Body;
 use base::input::BODY_BYTES_MAX;

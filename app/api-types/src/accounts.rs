@@ -56,7 +56,8 @@ pub struct MailView {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct MailList {
-    /// Sign-in codes and other queued emails, newest first, followed by emails about orders and ballots, announcements and reminders.
+    /// Sign-in codes and other queued emails, newest first, followed by emails about orders and ballots, announcements
+    /// and reminders.
     pub mails: Vec<MailView>,
 }
 
@@ -71,7 +72,8 @@ pub struct MeView {
     /// The language of the person's emails and tickets (BCP 47).
     #[serde(default)]
     pub locale: String,
-    /// When the person agreed to get news by email; null without consent. It counts for no house: see `/api/v1/me/news-consents`.
+    /// When the person agreed to get news by email; null without consent. It counts for no house: see
+    /// `/api/v1/me/news-consents`.
     pub news_consent_at: Option<String>,
     /// Staff roles that this person can sign in with. Members of a house sign in as organizers.
     pub roles: Vec<Cow<'static, str>>,

@@ -45,7 +45,8 @@ pub enum Jurisdiction {
     /// Quebec: the same, and no fee for it.
     #[serde(rename = "CA-QC")]
     Quebec,
-    /// Colorado, Connecticut, Illinois, New York, Utah and Virginia: tickets can be passed on at any time, also without the shop.
+    /// Colorado, Connecticut, Illinois, New York, Utah and Virginia: tickets can be passed on at any time, also without
+    /// the shop.
     #[serde(rename = "US")]
     UnitedStates,
 }
@@ -74,20 +75,20 @@ pub struct MoveRequest {
     /// Each ticket with its new seat.
     #[schema(min_items = 1, max_items = 64)]
     pub tickets: Vec<MovedTicket>,
-    /// Exchanges the tickets for this other event of the same organizer. The new seats become a new order, and `price` is the present
-    /// price of the order plus the difference.
+    /// Exchanges the tickets for this other event of the same organizer. The new seats become a new order, and `price`
+    /// is the present price of the order plus the difference.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event_id: Option<String>,
-    /// The new total of the order, as shown to the clerk; the new seats then have their own price. If it is lower, the difference is
-    /// refunded. Absent: the tickets keep their price.
+    /// The new total of the order, as shown to the clerk; the new seats then have their own price. If it is lower, the
+    /// difference is refunded. Absent: the tickets keep their price.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub price: Option<ExpectedPrice>,
     /// How a higher price was paid: `cash`, `card` for a terminal that is not connected to Usher, or `transfer`.
     #[schema(pattern = "^(cash|card|transfer)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub method: Option<String>,
-    /// For a lower price. `false`: the part of the difference that was paid at the box office becomes a debt. Absent or `true`: the caller
-    /// pays it out now, from their own till. If that payout is held, the request is refused.
+    /// For a lower price. `false`: the part of the difference that was paid at the box office becomes a debt. Absent or
+    /// `true`: the caller pays it out now, from their own till. If that payout is held, the request is refused.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pay_out: Option<bool>,
 }
@@ -244,7 +245,8 @@ pub struct ReturnRequest {
     pub refund_credit: Option<ExpectedPrice>,
 }
 
-/// Rules for transfers, returns and resale. Without them, holders can transfer tickets, and only the organizer can refund them.
+/// Rules for transfers, returns and resale. Without them, holders can transfer tickets, and only the organizer can
+/// refund them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct AfterSaleRules {
@@ -258,13 +260,13 @@ pub struct AfterSaleRules {
     /// Resale: the seat is offered for sale, and the holder is refunded when it is sold. Null: resale is disabled.
     #[serde(default)]
     pub resale: Option<ReturnRules>,
-    /// When transfers, returns and resale end, RFC 3339. Null: transfers end when a ticket is used, resale an hour before the doors open,
-    /// and returns according to `returns_end_at`.
+    /// When transfers, returns and resale end, RFC 3339. Null: transfers end when a ticket is used, resale an hour
+    /// before the doors open, and returns according to `returns_end_at`.
     #[serde(default)]
     #[schema(format = "date-time")]
     pub ends_at: Option<String>,
-    /// When returns end, RFC 3339, unless `ends_at` is earlier. Without both, they end when the doors open, or with the event if it was
-    /// created before cluster version 5. Allowed under every `law`.
+    /// When returns end, RFC 3339, unless `ends_at` is earlier. Without both, they end when the doors open, or with the
+    /// event if it was created before cluster version 5. Allowed under every `law`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = "date-time")]
     pub returns_end_at: Option<String>,

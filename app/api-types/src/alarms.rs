@@ -23,7 +23,8 @@ pub struct ShopProblemList {
 
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct ShopProblem {
-    /// A stable name, such as `backup_failing`. `unchecked` means that a check could not run. Later releases may add kinds.
+    /// A stable name, such as `backup_failing`. `unchecked` means that a check could not run. Later releases may add
+    /// kinds.
     pub kind: String,
     pub severity: ProblemSeverity,
     pub title: String,
@@ -36,7 +37,8 @@ pub struct ShopProblem {
     pub remedy: String,
 }
 
-/// `critical`: buyers are affected, or data is at stake. `warning`: harm follows unless an admin acts. `risk`: nothing is broken.
+/// `critical`: buyers are affected, or data is at stake. `warning`: harm follows unless an admin acts. `risk`: nothing
+/// is broken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum ProblemSeverity {

@@ -9,15 +9,16 @@ pub const STATEMENT_BYTES_MAX: usize = 16 << 20;
 /// Entries and transfers that an answer lists.
 pub const LISTED_MAX: usize = 500;
 
-/// With `columns`, it is the mapping of a table. An import stores that for the table's layout, and later files need none.
+/// With `columns`, it is the mapping of a table. An import stores that for the table's layout, and later files need
+/// none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BankImportQuery {
     /// `true`: only says what the import would do.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub dry_run: Option<bool>,
-    /// Meanings of a table's columns, which count from 1: `1:date,3:amount,6:reference`. The others are `direction`, `money_in`,
-    /// `money_out`, `payer`, `payee`, `iban`, `currency`, `status` and `own_account`.
+    /// Meanings of a table's columns, which count from 1: `1:date,3:amount,6:reference`. The others are `direction`,
+    /// `money_in`, `money_out`, `payer`, `payee`, `iban`, `currency`, `status` and `own_account`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub columns: Option<String>,
     /// `day_first`, `month_first` or `year_first`. Absent: the order that fits the file best.
@@ -224,7 +225,8 @@ pub struct BankEntryView {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub posted: bool,
-    /// The entry was dealt with before. It is listed again, because a repair or a restore has lost that change of its order.
+    /// The entry was dealt with before. It is listed again, because a repair or a restore has lost that change of its
+    /// order.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub relisted: bool,
@@ -252,11 +254,13 @@ pub struct BankNoticeView {
 pub enum BankNoticeKind {
     /// The cluster was restored, and later payout files are unknown. No file is created until this notice is dismissed.
     Restored,
-    /// A refund in a payout file was lost, and is recorded again as an amount. Tickets that it had voided are valid again.
+    /// A refund in a payout file was lost, and is recorded again as an amount. Tickets that it had voided are valid
+    /// again.
     RefundLost,
     /// An order that waited for a bank transfer is lost or has ended. Its buyer may still send the money.
     ReservationLost,
-    /// The payment of an order is lost. It is not booked again, because all of it has left the account again or is in a payout file.
+    /// The payment of an order is lost. It is not booked again, because all of it has left the account again or is in a
+    /// payout file.
     PaymentReturned,
 }
 
@@ -305,8 +309,8 @@ pub struct PayoutTransferView {
     /// Present if it is held.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub held_reason: Option<HeldReason>,
-    /// Present if a lost payout file may have paid it. Dismissing this id like an entry confirms that it is unpaid. Absent for roles
-    /// without the right `people`.
+    /// Present if a lost payout file may have paid it. Dismissing this id like an entry confirms that it is unpaid.
+    /// Absent for roles without the right `people`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hold_id: Option<String>,
 }
@@ -348,13 +352,13 @@ pub struct BankResolution {
     /// For `book` and `reverse`: the id or the payment reference of an order. Absent: the entry's own orders.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub order: Option<String>,
-    /// For `book`: pays the order although the entry is less than its price. Further entries for it with the reason `short` are booked too,
-    /// and what is still missing becomes a discount. Without it, the answer is `PAYMENT_SHORT`.
+    /// For `book`: pays the order although the entry is less than its price. Further entries for it with the reason
+    /// `short` are booked too, and what is still missing becomes a discount. Without it, the answer is `PAYMENT_SHORT`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub accept_shortfall: bool,
-    /// For `dismiss`: the entry concerns none of its orders, although the bank marks it as a reversal. Without it, the answer is
-    /// `PAYMENT_DISPUTED` if the order is unclear.
+    /// For `dismiss`: the entry concerns none of its orders, although the bank marks it as a reversal. Without it, the
+    /// answer is `PAYMENT_DISPUTED` if the order is unclear.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub unrelated: bool,

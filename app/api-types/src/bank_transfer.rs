@@ -16,7 +16,8 @@ pub struct TransferTerms {
     /// The offer ends this many days before the event begins.
     #[schema(minimum = 2, maximum = 365)]
     pub ends_days_before: u16,
-    /// The number of tickets that can wait for a transfer at once. Extras count only in orders without a ticket, as one.
+    /// The number of tickets that can wait for a transfer at once. Extras count only in orders without a ticket, as
+    /// one.
     #[schema(minimum = 1, maximum = 1000000)]
     pub unpaid_seats_max: u32,
 }

@@ -1,6 +1,7 @@
 //! Requests and answers of the batch routes: reseating, guest lists and series of dates.
 //!
-//! A batch is validated as a whole and then carried out item by item. Its answer has one entry per item, in the order of the request.
+//! A batch is validated as a whole and then carried out item by item. Its answer has one entry per item, in the order
+//! of the request.
 
 use locale::Language;
 use serde::{Deserialize, Serialize};
@@ -109,20 +110,21 @@ pub struct OrderMoveResult {
 pub struct GuestListRequest {
     #[schema(min_items = 1, max_items = 200)]
     pub guests: Vec<GuestRequest>,
-    /// One numbered seat for each ticket, in the order of the guests. Blocked seats are allowed. Absent: the best available seats.
+    /// One numbered seat for each ticket, in the order of the guests. Blocked seats are allowed. Absent: the best
+    /// available seats.
     #[serde(default)]
     #[schema(max_items = 200)]
     pub seat_ids: Vec<String>,
-    /// Without `seat_ids`: names of the sections to choose from; all when absent. Standing sections are used only if none of them has
-    /// numbered seats.
+    /// Without `seat_ids`: names of the sections to choose from; all when absent. Standing sections are used only if
+    /// none of them has numbered seats.
     #[serde(default)]
     #[schema(max_items = 2000)]
     pub sections: Vec<String>,
     /// Language of the emails: `en` or `de`.
     #[serde(default)]
     pub language: Language,
-    /// Requests of one caller with the same value share their orders. So a later one can add guests at the end of the list. By default
-    /// the `Idempotency-Key`.
+    /// Requests of one caller with the same value share their orders. So a later one can add guests at the end of the
+    /// list. By default the `Idempotency-Key`.
     #[schema(min_length = 1, max_length = 255)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub batch_key: Option<String>,
@@ -183,11 +185,12 @@ pub struct SeriesRequest {
     /// Whether the copies are published. Otherwise they stay drafts.
     #[serde(default)]
     pub publish: bool,
-    /// The copies become nights of this event's tour, as with `night_of` of a new event. Otherwise they belong to no tour.
+    /// The copies become nights of this event's tour, as with `night_of` of a new event. Otherwise they belong to no
+    /// tour.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub night_of: Option<String>,
-    /// Requests with the same value share their drafts and events, date by date. So a later one can add dates or publish the drafts.
-    /// By default the `Idempotency-Key`.
+    /// Requests with the same value share their drafts and events, date by date. So a later one can add dates or
+    /// publish the drafts. By default the `Idempotency-Key`.
     #[schema(min_length = 1, max_length = 255)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub batch_key: Option<String>,

@@ -1,8 +1,9 @@
-//! The assumed behaviour of buyers in a rush. The forecast of a sale calculates with it, and the crowd of a rehearsal acts by it.
+//! The assumed behaviour of buyers in a rush. The forecast of a sale calculates with it, and the crowd of a rehearsal
+//! acts by it.
 //!
-//! The crowd joins before the opening, and its people are admitted in the order of the draw. One who buys reserves after
-//! [`CHOOSING_S`], and has paid [`PAYING_S`] later. The others leave without a reservation. The time to sell out counts from the
-//! opening to the last payment.
+//! The crowd joins before the opening, and its people are admitted in the order of the draw. One who buys reserves
+//! after [`CHOOSING_S`], and has paid [`PAYING_S`] later. The others leave without a reservation. The time to sell out
+//! counts from the opening to the last payment.
 
 /// A buyer takes fewer if the purchase limit is lower, or if only single tickets are left.
 pub const TICKETS_PER_BUYER: u32 = 2;

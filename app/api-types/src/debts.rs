@@ -10,14 +10,15 @@ use crate::schema::ToSchema;
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PayoutRequest {
-    /// The whole debt of the order (`money.owed`). If it has changed, nothing is recorded, and the answer is `PRICE_CHANGED`.
+    /// The whole debt of the order (`money.owed`). If it has changed, nothing is recorded, and the answer is
+    /// `PRICE_CHANGED`.
     pub amount: ExpectedPrice,
     /// Absent: each part is paid out with its original payment method, and an online payment by bank transfer.
     #[schema(pattern = "^(cash|card|transfer)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub method: Option<String>,
-    /// Pays out despite the holds `dispute`, `overdrawn`, `unknown_refund` and `unsettled_refund`, which otherwise refuse it with
-    /// `PAYMENT_DISPUTED`. Send it only after checking that the buyer has not got the money back.
+    /// Pays out despite the holds `dispute`, `overdrawn`, `unknown_refund` and `unsettled_refund`, which otherwise
+    /// refuse it with `PAYMENT_DISPUTED`. Send it only after checking that the buyer has not got the money back.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub despite_dispute: bool,
@@ -29,7 +30,8 @@ pub struct RefundHoldView {
     pub reason: HoldReason,
     /// The order that has the cause: this one, or another of the same purchase.
     pub order_id: String,
-    /// Whether it stops the payout of the order's debts. Otherwise only a refund at the provider waits, or nothing is owed.
+    /// Whether it stops the payout of the order's debts. Otherwise only a refund at the provider waits, or nothing is
+    /// owed.
     pub stops_payout: bool,
     /// What ends the hold, in English.
     pub detail: String,

@@ -5,7 +5,8 @@ use serde_json::Value;
 
 use crate::schema::{IntoParams, ToSchema};
 
-/// The one member of a draft's `event` that is not a field of the request that creates an event. Its value is [`FurtherDates`].
+/// The one member of a draft's `event` that is not a field of the request that creates an event. Its value is
+/// [`FurtherDates`].
 pub const FURTHER_DATES: &str = "further_dates";
 
 /// Copies of a draft's event that are published with it.
@@ -78,7 +79,8 @@ pub struct NewDraft {
     #[schema(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub starts_at: Option<String>,
-    /// With `copy_of`: when its sale opens, RFC 3339. By default, it has the same offset from the start as in the copied event.
+    /// With `copy_of`: when its sale opens, RFC 3339. By default, it has the same offset from the start as in the
+    /// copied event.
     #[schema(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub opens_at: Option<String>,

@@ -1,4 +1,5 @@
-//! The settlement of an event or a tour for its artist, and the recipients of its daily email. Amounts are in minor units.
+//! The settlement of an event or a tour for its artist, and the recipients of its daily email. Amounts are in minor
+//! units.
 
 use serde::{Deserialize, Serialize};
 
@@ -50,7 +51,8 @@ pub struct EventSettlement {
     pub is_cancelled: bool,
     /// The price categories and areas that admit visitors, or the nights of a tour.
     pub groups: Vec<SettlementGroup>,
-    /// All admissions. A place that several areas share counts once, so capacity and unsold places can be below the sums of `groups`.
+    /// All admissions. A place that several areas share counts once, so capacity and unsold places can be below the
+    /// sums of `groups`.
     pub admissions: SettlementPlaces,
     /// The days of a festival that have a capacity. A pass counts on each of its days.
     pub days: Vec<SettlementDay>,
@@ -62,7 +64,8 @@ pub struct EventSettlement {
     pub charged_back: SettlementAmounts,
     /// Refunds and failed payments that have left their tickets valid; negative.
     pub other_refunds: SettlementAmounts,
-    /// The sum of all rows, `retained`, `charged_back` and `other_refunds`. Its gross amount equals sales and refunds of all `methods`.
+    /// The sum of all rows, `retained`, `charged_back` and `other_refunds`. Its gross amount equals sales and refunds
+    /// of all `methods`.
     pub total: SettlementAmounts,
     /// The fees per ticket that sold tickets have had.
     pub fees_per_ticket: Vec<u64>,
@@ -223,7 +226,8 @@ pub struct SettlementMethod {
     pub chargebacks: i64,
 }
 
-/// `exchange` is money that has moved from or to another date, and `owed` are refunds that a clerk still has to pay out.
+/// `exchange` is money that has moved from or to another date, and `owed` are refunds that a clerk still has to pay
+/// out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum SettlementMethodKind {

@@ -104,8 +104,8 @@ pub struct Attendee {
     /// The part of the hall.
     pub section: Option<String>,
     pub ticket_type: Option<String>,
-    /// The last characters of the code, for comparison with a printed ticket. For an imported ticket, it is empty unless the caller may
-    /// import.
+    /// The last characters of the code, for comparison with a printed ticket. For an imported ticket, it is empty
+    /// unless the caller may import.
     pub code_end: String,
     /// When the ticket was first used.
     pub came_at: Option<String>,
@@ -134,9 +134,9 @@ pub struct ChangesAnswer {
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub people_in: u32,
     pub doors: Vec<DoorCount>,
-    /// Hash of a ticket, its new state, and for used ones the door and the time in seconds since 1970. The fifth value of a sold one is its
-    /// link, if it has one, the sixth the number of its section, if that belongs to an area, and the seventh its ticket
-    /// type, if it has one.
+    /// Hash of a ticket, its new state, and for used ones the door and the time in seconds since 1970. The fifth value
+    /// of a sold one is its link, if it has one, the sixth the number of its section, if that belongs to an area, and
+    /// the seventh its ticket type, if it has one.
     #[schema(value_type = Vec<Vec<Value>>)]
     pub changes: Vec<Value>,
     /// Hashes of all tickets that are `unpaid` now. It replaces the earlier list. Absent if there are none.
@@ -224,7 +224,8 @@ pub struct GateEvent {
     /// Names of all ticket types but the ordinary one, such as reduced prices. Scanners highlight them.
     #[serde(default)]
     pub special_ticket_types: Vec<String>,
-    /// Whether stewards have to compare the name on each ticket with an ID, because the event is protected against resale.
+    /// Whether stewards have to compare the name on each ticket with an ID, because the event is protected against
+    /// resale.
     #[serde(default)]
     pub checks_id: bool,
     /// Whether tickets were imported from another system. They can have barcodes other than QR codes.
@@ -295,7 +296,8 @@ pub struct TicketsDocument {
     /// For an event with areas, 2 bytes for each row: the number of its section, big-endian, or 65535 if it has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sections: Option<String>,
-    /// Row, state of the ticket, and for used ones the door and the time in seconds since 1970. A row has one for each day of its use.
+    /// Row, state of the ticket, and for used ones the door and the time in seconds since 1970. A row has one for each
+    /// day of its use.
     #[schema(value_type = Vec<Vec<Value>>)]
     pub states: Vec<Value>,
     /// Hashes of the tickets whose scan has the result `unpaid`. Absent if there are none.
@@ -383,10 +385,10 @@ pub struct ScansAnswer {
 #[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 pub struct ScanView {
     pub scan_id: String,
-    /// `admitted`, `left`, `undone`, `already_in`, `clash`, `copied`, `wrong_door`, `too_early`, `too_late`, `void`, `renewed`,
-    /// `other_event`, `unknown`, `not_inside`, `wrong_day`, `no_admission` or `unpaid`. `copied`: a changing code is older than two minutes.
-    /// `no_admission`: an extra at a door whose rule does not name it. `unpaid`: chargebacks or refunds in the provider's dashboard have
-    /// left no money for the ticket, which stays unused.
+    /// `admitted`, `left`, `undone`, `already_in`, `clash`, `copied`, `wrong_door`, `too_early`, `too_late`, `void`,
+    /// `renewed`, `other_event`, `unknown`, `not_inside`, `wrong_day`, `no_admission` or `unpaid`. `copied`: a changing
+    /// code is older than two minutes. `no_admission`: an extra at a door whose rule does not name it. `unpaid`:
+    /// chargebacks or refunds in the provider's dashboard have left no money for the ticket, which stays unused.
     pub result: Cow<'static, str>,
     /// The name of the extra that the code belongs to. It does not admit a person to the event.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -438,7 +440,8 @@ pub struct FoundTicket {
     pub seat: Option<String>,
     pub section: Option<String>,
     pub ticket_type: Option<String>,
-    /// A handle to send as `code` in a scan of this ticket. It is not the ticket's code, and admits only at the scanner that has searched.
+    /// A handle to send as `code` in a scan of this ticket. It is not the ticket's code, and admits only at the scanner
+    /// that has searched.
     pub code: String,
     /// When the ticket was first used; for one with days, on the current day.
     pub first_at: Option<String>,

@@ -16,8 +16,8 @@ use crate::tickets::TicketState;
 pub struct FeedQuery {
     #[param(minimum = 1, maximum = 4095)]
     pub shard: u16,
-    /// Number of the first change wanted. 1, the default, stands for the oldest one that is kept. Another number below that one is
-    /// refused with `FEED_GONE`.
+    /// Number of the first change wanted. 1, the default, stands for the oldest one that is kept. Another number below
+    /// that one is refused with `FEED_GONE`.
     #[param(minimum = 0, maximum = 9007199254740991i64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub from: Option<u64>,
@@ -106,8 +106,9 @@ pub struct TicketSummary {
     pub place: Option<PlaceView>,
     /// `valid`, `void`, or `passed_on` if it was transferred.
     pub status: Cow<'static, str>,
-    /// The code that can be typed at the door instead of scanning. It changes when the ticket gets a new code, and is empty for a
-    /// transferred ticket and until a delayed delivery. With changing codes, digits follow it (`changing_code` of the ticket).
+    /// The code that can be typed at the door instead of scanning. It changes when the ticket gets a new code, and is
+    /// empty for a transferred ticket and until a delayed delivery. With changing codes, digits follow it
+    /// (`changing_code` of the ticket).
     pub short_code: String,
     /// When the holder gets the code. Absent if they have it.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -120,8 +121,8 @@ pub struct TicketList {
     pub tickets: Vec<TicketSummary>,
     /// The value of `after` for the next page; null on the last one.
     pub next: Option<String>,
-    /// `false` while this node catches up: older tickets may be missing, and a status may be old. The newest tickets may
-    /// always be missing.
+    /// `false` while this node catches up: older tickets may be missing, and a status may be old. The newest tickets
+    /// may always be missing.
     pub complete: bool,
     /// The events of this page that are archived. Requests about one of them take longer.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

@@ -86,8 +86,8 @@ pub struct HomeView {
     pub shop_problems: u64,
     /// Valid tickets by day of purchase, without extras.
     pub tickets: DailySales,
-    /// Revenue by day of purchase for each currency that has any, without the events whose money the caller may not see. A refund or
-    /// a chargeback lowers the day of its order.
+    /// Revenue by day of purchase for each currency that has any, without the events whose money the caller may not
+    /// see. A refund or a chargeback lowers the day of its order.
     pub revenue: Vec<DailySales>,
     /// Archived events that may have had sales on these days. Their sales are not included.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
@@ -199,7 +199,8 @@ pub struct HomeRow {
     pub first: Option<VenueTime>,
     /// The last date or day.
     pub last: Option<VenueTime>,
-    /// The state of the date whose sale is most active: `open`, `paused`, `scheduled`, `sold_out`, `closed` or `cancelled`.
+    /// The state of the date whose sale is most active: `open`, `paused`, `scheduled`, `sold_out`, `closed` or
+    /// `cancelled`.
     pub sale: String,
     /// When the sale or its next phase opens, or has opened. Null if all dates are archived.
     pub opens_at: Option<String>,

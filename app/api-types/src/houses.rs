@@ -9,8 +9,8 @@ use crate::bank_account::BankAccount;
 use crate::receipts::Tax;
 use crate::schema::{IntoParams, ToSchema};
 
-/// The organizer profile of a house, which replaces the shop's branding. Absent fields are not set, or stay unchanged when the house is
-/// changed. An empty string removes a field.
+/// The organizer profile of a house, which replaces the shop's branding. Absent fields are not set, or stay unchanged
+/// when the house is changed. An empty string removes a field.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Face {
@@ -39,7 +39,8 @@ pub struct Face {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200000)]
     pub contact: Option<String>,
-    /// Translations of the texts for buyers, in the format of an event's `about.translations`. A URL can be translated into another URL.
+    /// Translations of the texts for buyers, in the format of an event's `about.translations`. A URL can be translated
+    /// into another URL.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<std::collections::BTreeMap<String, std::collections::BTreeMap<String, String>>>)]
     pub translations: Option<crate::translations::Translations>,
@@ -149,7 +150,8 @@ pub struct HouseView {
     pub house_id: String,
     /// The caller's role: `everything`, `sale`, `box_office`, `cashier`, `gate` or `numbers`.
     pub role: String,
-    /// The caller's rights: `figures`, `sale`, `orders`, `people`, `tickets`, `doors`, `house`, `counter`, `customers`, `revenue`.
+    /// The caller's rights: `figures`, `sale`, `orders`, `people`, `tickets`, `doors`, `house`, `counter`, `customers`,
+    /// `revenue`.
     pub may: Vec<String>,
     /// Whether the caller is a member who is limited to certain events. `may` then applies only to those.
     #[serde(default)]
@@ -158,8 +160,8 @@ pub struct HouseView {
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub revision: u64,
     pub face: Face,
-    /// The measured colour of the logo's outline, for example `#ffffff`. On backgrounds of a similar brightness, the logo gets a black or
-    /// white backing. Absent if it has a background of its own, or was not measured.
+    /// The measured colour of the logo's outline, for example `#ffffff`. On backgrounds of a similar brightness, the
+    /// logo gets a black or white backing. Absent if it has a background of its own, or was not measured.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub logo_colour: Option<String>,
     /// The seller and the tax with which new events and drafts start. Absent if the house has none.
@@ -168,7 +170,8 @@ pub struct HouseView {
     /// The house has decided that its receipts show no tax. Absent if it has `tax`, or has not decided.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub declines_tax: bool,
-    /// Names of the tracking links, sorted. A link is the URL of a page of the shop with `src=NAME`. Absent if the house has none.
+    /// Names of the tracking links, sorted. A link is the URL of a page of the shop with `src=NAME`. Absent if the
+    /// house has none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tracking_links: Vec<String>,
     /// All houses of the caller. The first one is the default for requests without the header `Usher-House`.
@@ -190,7 +193,8 @@ pub struct HouseChange {
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub revision: u64,
     pub face: Face,
-    /// The seller and one rate, without a fee. Empty `rates` remove them, and set `declines_tax`. Existing events do not change.
+    /// The seller and one rate, without a fee. Empty `rates` remove them, and set `declines_tax`. Existing events do
+    /// not change.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tax: Option<Tax>,
 }

@@ -33,15 +33,16 @@ pub struct ImportQuery {
     pub tickets: Option<String>,
     /// Ticket lists only: the event's sections for those in the preview's `sections`, such as `parkett:stalls`.
     pub sections: Option<String>,
-    /// Ticket lists only: accepts the tickets whose seats the event lacks or has sold, so that they raise no further question.
+    /// Ticket lists only: accepts the tickets whose seats the event lacks or has sold, so that they raise no further
+    /// question.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub accept_seats: bool,
     /// Ticket lists only: whether the valid tickets of earlier imports become void if this list lacks them.
     pub void_missing: Option<bool>,
 }
 
-/// The content of a column. `status` has words such as "paid". A yes or a date in `void_if` makes a row void, and so does a no in
-/// `valid_if`. `companions` counts tickets beside the guest's own.
+/// The content of a column. `status` has words such as "paid". A yes or a date in `void_if` makes a row void, and so
+/// does a no in `valid_if`. `companions` counts tickets beside the guest's own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum ColumnMeaning {
@@ -172,7 +173,8 @@ pub struct PreviewColumn {
     /// Whether a fault or a question asks for `meaning`.
     #[serde(default)]
     pub is_unclear: bool,
-    /// The distinct values of a column that decides validity, and in any column the remarks and subheadings that need a decision.
+    /// The distinct values of a column that decides validity, and in any column the remarks and subheadings that need a
+    /// decision.
     pub statuses: Vec<PreviewStatus>,
 }
 

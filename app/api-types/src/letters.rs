@@ -26,7 +26,8 @@ pub struct NewLetter {
     #[schema(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ticket_type: Option<String>,
-    /// Only holders of tickets that admit on the day with this name, which each event must have. Passes and tickets without days count.
+    /// Only holders of tickets that admit on the day with this name, which each event must have. Passes and tickets
+    /// without days count.
     #[schema(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub day: Option<String>,

@@ -1,7 +1,7 @@
 //! Requests, answers and errors of the public HTTP API, shared by the server and its clients.
 //!
-//! `api/openapi.json` is generated from these types, so their names and comments are public. [`client`] has one function per
-//! route. Rules and validation are in `services`.
+//! `api/openapi.json` is generated from these types, so their names and comments are public. [`client`] has one
+//! function per route. Rules and validation are in `services`.
 
 // First, because `client` uses its macros.
 #[macro_use]

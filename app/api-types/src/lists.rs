@@ -14,7 +14,8 @@ pub struct Column {
     pub id: String,
     /// Display name, in the language of the request.
     pub name: String,
-    /// `text`, `number`, `amount` (such as `68.50`), `time` (such as `2027-03-05 19:30:00`, in the venue's time zone) or `day`.
+    /// `text`, `number`, `amount` (such as `68.50`), `time` (such as `2027-03-05 19:30:00`, in the venue's time zone)
+    /// or `day`.
     pub kind: Cow<'static, str>,
     #[serde(skip)]
     pub letters: usize,
@@ -49,8 +50,8 @@ pub struct ListQuery {
     #[param(format = "date")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
-    /// Name of a category of the hall, of an area, or of a section of an event without a hall plan. The attendee list has extras only if
-    /// this or `block` names them.
+    /// Name of a category of the hall, of an area, or of a section of an event without a hall plan. The attendee list
+    /// has extras only if this or `block` names them.
     #[param(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub category: Option<String>,
@@ -61,8 +62,9 @@ pub struct ListQuery {
     #[param(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ticket_type: Option<String>,
-    /// Name of a day of each event: only tickets that admit on it, including passes and tickets without days. `checked_in` and `came_at`
-    /// of a pass then refer to that day. An extra counts if it names the day, or if it has no days and `category` names it.
+    /// Name of a day of each event: only tickets that admit on it, including passes and tickets without days.
+    /// `checked_in` and `came_at` of a pass then refer to that day. An extra counts if it names the day, or if it has
+    /// no days and `category` names it.
     #[param(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub day: Option<String>,
@@ -93,7 +95,8 @@ pub struct ListQuery {
     #[param(pattern = "^(en|de)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
-    /// Maximum number of lines in JSON; 50 by default. Answers with more than 100 lines are recorded in the audit log, as are all files.
+    /// Maximum number of lines in JSON; 50 by default. Answers with more than 100 lines are recorded in the audit log,
+    /// as are all files.
     #[param(minimum = 0, maximum = 10000, value_type = Option<u16>)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<usize>,

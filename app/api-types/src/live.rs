@@ -30,23 +30,25 @@ pub enum AttentionKind {
 /// An alert. Each kind appears at most once.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct AttentionView {
-    /// `not_ready`: this node cannot sell now, see `GET /readyz`. `draw_waits`: the value that decides the draw is missing, so no buyer is
-    /// admitted. `payments_stuck`: the payment provider has given no final answer for two minutes. `refunds_failed`, `refunds_wait`:
-    /// refunds have not reached their buyers. `mails_refused`: tickets could not be delivered. `mails_wait`: they were bought more than ten
-    /// minutes ago, and the mail server has not accepted them. `payouts_owed`: the box office has to pay out refunds. `chargebacks`: banks
-    /// have reversed payments after disputes that are open or lost. `payments_suspended`: orders have `suspensions`.
-    /// `ballot_waits`: a restore or a repair may have lost the draw of a ballot, which waits for `phase_lost_draw`.
-    /// `large_group`: an email domain that is not exempt has more than 16 entries in a waiting room before its draw.
-    /// `suspicious_orders`: undecided entries of the fraud review have a tenth of the sold tickets.
+    /// `not_ready`: this node cannot sell now, see `GET /readyz`. `draw_waits`: the value that decides the draw is
+    /// missing, so no buyer is admitted. `payments_stuck`: the payment provider has given no final answer for two
+    /// minutes. `refunds_failed`, `refunds_wait`: refunds have not reached their buyers. `mails_refused`: tickets could
+    /// not be delivered. `mails_wait`: they were bought more than ten minutes ago, and the mail server has not accepted
+    /// them. `payouts_owed`: the box office has to pay out refunds. `chargebacks`: banks have reversed payments after
+    /// disputes that are open or lost. `payments_suspended`: orders have `suspensions`. `ballot_waits`: a restore or a
+    /// repair may have lost the draw of a ballot, which waits for `phase_lost_draw`. `large_group`: an email domain
+    /// that is not exempt has more than 16 entries in a waiting room before its draw. `suspicious_orders`: undecided
+    /// entries of the fraud review have a tenth of the sold tickets.
     #[schema(value_type = String)]
     pub kind: AttentionKind,
-    /// Number of orders, at most 1,000 for each shard; 1 if it is not about orders. For `large_group`, the entries of the largest group;
-    /// for `suspicious_orders`, the tickets.
+    /// Number of orders, at most 1,000 for each shard; 1 if it is not about orders. For `large_group`, the entries of
+    /// the largest group; for `suspicious_orders`, the tickets.
     #[schema(minimum = 1, maximum = 9007199254740991i64)]
     pub count: u64,
     /// One of the orders; null if it is not about orders.
     pub order_id: Option<String>,
-    /// For `suspicious_orders` and `large_group`: the event, or in a tour one of the nights concerned. Absent with `phase_id`.
+    /// For `suspicious_orders` and `large_group`: the event, or in a tour one of the nights concerned. Absent with
+    /// `phase_id`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub event_id: Option<String>,
     /// For `large_group` in the waiting room of a sale phase.
@@ -84,17 +86,19 @@ pub struct LiveSale {
     pub tour: Option<crate::events::TourMembership>,
     /// ISO 4217.
     pub currency: String,
-    /// Revenue less refunds, in minor units. 0 if chargebacks have made it negative. Absent without the right `revenue`.
+    /// Revenue less refunds, in minor units. 0 if chargebacks have made it negative. Absent without the right
+    /// `revenue`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub income: Option<u64>,
-    /// Without extras. A place that several areas share counts once, and as blocked unless it is on public sale now. A ticket that is listed
-    /// for resale counts as sold.
+    /// Without extras. A place that several areas share counts once, and as blocked unless it is on public sale now. A
+    /// ticket that is listed for resale counts as sold.
     pub counts: CountsView,
     /// Seats that are being paid. `counts.held` contains them.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub paying: u64,
-    /// The price zones, the best one first, and then the areas with tickets. Areas can share places, so their capacities do not add up.
+    /// The price zones, the best one first, and then the areas with tickets. Areas can share places, so their
+    /// capacities do not add up.
     pub categories: Vec<CategoryView>,
     /// Extras and donations. Of the other figures, only `income` contains them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -115,7 +119,8 @@ pub struct LiveSale {
     pub sold_out: Option<SpanView>,
     /// The event's own waiting room, which opens after all sale phases. Null if it has none.
     pub queue: Option<LiveQueueView>,
-    /// The waiting rooms of the sale phases that have not ended, in the order in which they open. Absent if there are none.
+    /// The waiting rooms of the sale phases that have not ended, in the order in which they open. Absent if there are
+    /// none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub phase_queues: Vec<PhaseQueueView>,
     /// The people in the event's own waiting room whose chance is `good`. Null unless it is open.
@@ -141,7 +146,8 @@ pub struct CategoryView {
     /// Number of the price zone, from 0 for the best. Each standing area of a zone has an entry of its own.
     #[schema(minimum = 0, maximum = 255)]
     pub zone: u8,
-    /// Name of the category or area; null for other sections without a hall plan, and for a standing one that shares its zone.
+    /// Name of the category or area; null for other sections without a hall plan, and for a standing one that shares
+    /// its zone.
     pub name: Option<String>,
     /// Names of its sections.
     pub sections: Vec<String>,

@@ -16,7 +16,8 @@ pub struct NewsOfferQuery {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct NewsOffer {
-    /// The request to show beside a checkbox that is not ticked. Absent if the caller has already agreed or has no verified email address.
+    /// The request to show beside a checkbox that is not ticked. Absent if the caller has already agreed or has no
+    /// verified email address.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub request: Option<ConsentRequest>,
 }
@@ -68,7 +69,8 @@ pub struct UnsubscribeView {
 #[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct SubscribersQuery {
-    /// `json` for the number of people only, `xlsx`, or CSV for spreadsheet programs in English (`en`) or German (`de`).
+    /// `json` for the number of people only, `xlsx`, or CSV for spreadsheet programs in English (`en`) or German
+    /// (`de`).
     #[param(pattern = "^(json|xlsx|en|de)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub format: Option<String>,

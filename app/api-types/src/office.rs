@@ -12,8 +12,8 @@ use crate::schema::{IntoParams, ToSchema};
 #[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BlockingRequest {
-    /// Seats to block. Held or sold seats are blocked when they become available. They leave their named block, and join that of
-    /// `name`, if given.
+    /// Seats to block. Held or sold seats are blocked when they become available. They leave their named block, and
+    /// join that of `name`, if given.
     #[serde(default)]
     #[schema(max_items = 5000)]
     pub block: Vec<String>,
@@ -21,15 +21,17 @@ pub struct BlockingRequest {
     #[serde(default)]
     #[schema(max_items = 5000)]
     pub release: Vec<String>,
-    /// The named block that the request creates or changes, for example `Press`. Case is ignored. Buyers never see it. Enter no
-    /// personal data.
+    /// The named block that the request creates or changes, for example `Press`. Case is ignored. Buyers never see it.
+    /// Enter no personal data.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 60)]
     pub name: Option<String>,
-    /// Whether seats of `block` that are already blocked without a name join the named block too. By default they stay as they are.
+    /// Whether seats of `block` that are already blocked without a name join the named block too. By default they stay
+    /// as they are.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub include_unnamed: bool,
-    /// The RFC 3339 time at which the named block is released. An empty text removes the time. Absent: it stays as it is.
+    /// The RFC 3339 time at which the named block is released. An empty text removes the time. Absent: it stays as it
+    /// is.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub release_at: Option<String>,
     /// Releases all seats of the named block now, and removes it.
@@ -94,8 +96,8 @@ pub struct OfficeRequest {
     /// The best available seats, instead of `seat_ids`. `general_admission` can then name only areas.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub best_available: Option<BestAvailable>,
-    /// An unpaid order of the box office, which is cancelled if the new one is opened. The request can name its seats; if it names none,
-    /// it gets them all. The new order has the ordinary prices, and no names from the earlier one.
+    /// An unpaid order of the box office, which is cancelled if the new one is opened. The request can name its seats;
+    /// if it names none, it gets them all. The new order has the ordinary prices, and no names from the earlier one.
     #[schema(format = "uuid")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replaces: Option<String>,
@@ -107,7 +109,8 @@ pub struct OfficeRequest {
     #[schema(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// Names of the attendees, in the order of `seats` of the answer. They are printed on the tickets and on the door lists.
+    /// Names of the attendees, in the order of `seats` of the answer. They are printed on the tickets and on the door
+    /// lists.
     #[serde(default)]
     #[schema(max_items = 64)]
     pub names: Vec<String>,
@@ -131,7 +134,8 @@ pub struct FindQuery {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct FoundOrders {
-    /// Whole words before their beginnings and parts; then orders of upcoming events first, and those of past ones last. Without a search text, the latest first.
+    /// Whole words before their beginnings and parts; then orders of upcoming events first, and those of past ones
+    /// last. Without a search text, the latest first.
     pub orders: Vec<FoundOrder>,
     /// Whether there are more.
     pub more: bool,
@@ -222,8 +226,8 @@ pub struct OfficePayRequest {
     /// `price` of the order, as shown to the clerk.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub price: Option<ExpectedPrice>,
-    /// For a `transfer`, instead of `price`: the minor units that have arrived, at most the price. The rest becomes a discount, so no
-    /// refund exceeds this amount. It requires the right `orders`.
+    /// For a `transfer`, instead of `price`: the minor units that have arrived, at most the price. The rest becomes a
+    /// discount, so no refund exceeds this amount. It requires the right `orders`.
     #[schema(minimum = 1, maximum = 9007199254740991i64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub received: Option<u64>,
@@ -236,7 +240,8 @@ pub struct SplitRequest {
     #[serde(default)]
     #[schema(max_items = 64)]
     pub ticket_ids: Vec<String>,
-    /// For a reservation of the box office: for each of the `tickets` of `GET /api/v1/orders/{id}/answers`, whether it is split off.
+    /// For a reservation of the box office: for each of the `tickets` of `GET /api/v1/orders/{id}/answers`, whether it
+    /// is split off.
     #[serde(default)]
     #[schema(max_items = 64)]
     pub seats: Vec<bool>,
@@ -294,19 +299,20 @@ pub struct Taken {
 #[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 pub struct HistoryEntry {
     pub at: String,
-    /// `reserved`, `paid`, `payment_declined`, `payment_cancelled`, `receipt`, `correction`, `refund_asked`, `refund_pending`,
-    /// `refund_failed`, `refunded`, `mail_due`, `mail_sent`, `mail_refused`, `mail_asked`, `mail_address`, `event_changed`,
-    /// `reservation_changed`, `extended`, `confirmation`, `pro_forma`, `first_answers`,
-    /// `ticket_renewed`, `ticket_passed_on`, `printed`, `moved`, `names`, `answers`, `split`, `delivered_later`, `released`, `entered`, `left`,
-    /// `used_again`, `note`, `ended`, `refund_owed`, `refund_reversed`, `fee_kept`, `credited`, `credit_withdrawn`, `charged_back`,
-    /// `dispute_won`, `payment_failed`, `type_changed`, `exchanged_to` or `exchanged_from`. There can be others later.
+    /// `reserved`, `paid`, `payment_declined`, `payment_cancelled`, `receipt`, `correction`, `refund_asked`,
+    /// `refund_pending`, `refund_failed`, `refunded`, `mail_due`, `mail_sent`, `mail_refused`, `mail_asked`,
+    /// `mail_address`, `event_changed`, `reservation_changed`, `extended`, `confirmation`, `pro_forma`,
+    /// `first_answers`, `ticket_renewed`, `ticket_passed_on`, `printed`, `moved`, `names`, `answers`, `split`,
+    /// `delivered_later`, `released`, `entered`, `left`, `used_again`, `note`, `ended`, `refund_owed`,
+    /// `refund_reversed`, `fee_kept`, `credited`, `credit_withdrawn`, `charged_back`, `dispute_won`, `payment_failed`,
+    /// `type_changed`, `exchanged_to` or `exchanged_from`. There can be others later.
     #[serde(rename = "type")]
     pub kind: Cow<'static, str>,
     /// Name or email address of the member who did it, or the name of their key.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub by: Option<String>,
-    /// How the order was reserved (`office` or `online`) or paid (`cash`, `card`, `transfer`, `online`, `credit`, `exchange` or `free`),
-    /// or how a refund was paid out.
+    /// How the order was reserved (`office` or `online`) or paid (`cash`, `card`, `transfer`, `online`, `credit`,
+    /// `exchange` or `free`), or how a refund was paid out.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub method: Option<Cow<'static, str>>,
     /// Name of the provider's account of an online payment or refund. Absent for the default account.
@@ -327,8 +333,8 @@ pub struct HistoryEntry {
     /// The other order of an exchange.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub order_id: Option<String>,
-    /// The kind of an email: `tickets`, `confirmation` (of an order whose tickets come later, or that has none), `bank_transfer`, `change`
-    /// or `refund`.
+    /// The kind of an email: `tickets`, `confirmation` (of an order whose tickets come later, or that has none),
+    /// `bank_transfer`, `change` or `refund`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub email: Option<Cow<'static, str>>,
     /// A note, or the `status` with which an order has ended.
@@ -353,17 +359,19 @@ pub struct OrderHistory {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub debts: Vec<RefundPart>,
-    /// Why its debts or unfinished refunds cannot be paid now, or why nothing can be refunded. Absent if nothing is held.
+    /// Why its debts or unfinished refunds cannot be paid now, or why nothing can be refunded. Absent if nothing is
+    /// held.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub refund_holds: Vec<crate::debts::RefundHoldView>,
     /// Absent until the order is paid.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refund_limits: Option<RefundLimitsView>,
-    /// An earlier order whose tickets were exchanged for these, and whose payment has since been charged back, has failed, or was
-    /// refunded in the provider's dashboard, as long as this order has not recorded its part of that or other valid tickets bear it.
-    /// It is the order itself while its exchanges still bear a dispute that its own money has to cover. It is also present if
-    /// the buyer has got back more than was left of the order and its exchanges together, and then names the order with the loss.
+    /// An earlier order whose tickets were exchanged for these, and whose payment has since been charged back, has
+    /// failed, or was refunded in the provider's dashboard, as long as this order has not recorded its part of that or
+    /// other valid tickets bear it. It is the order itself while its exchanges still bear a dispute that its own money
+    /// has to cover. It is also present if the buyer has got back more than was left of the order and its exchanges
+    /// together, and then names the order with the loss.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub disputed_origin: Option<String>,
     /// Name of the source that has led to the order; `other` if the name is not kept. Absent without a source.
@@ -476,11 +484,13 @@ pub struct ClosingView {
     /// Closings of a house are numbered from 1 without gaps.
     #[schema(minimum = 1, maximum = 4294967295i64)]
     pub number: u32,
-    /// Identifies the latest restore or repair before the closing, for example `9F3K`; absent if there was none. A restore loses the newest closings, so only series and number together are unique.
+    /// Identifies the latest restore or repair before the closing, for example `9F3K`; absent if there was none. A
+    /// restore loses the newest closings, so only series and number together are unique.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub series: Option<String>,
     pub at: String,
-    /// The house's time zone at that time, for example `Europe/Berlin`; empty if it had none. Absent in closings of earlier releases.
+    /// The house's time zone at that time, for example `Europe/Berlin`; empty if it had none. Absent in closings of
+    /// earlier releases.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub time_zone: Option<String>,
     /// Name or email address at that time; null for programs, and for people who have deleted their account.

@@ -28,17 +28,17 @@ pub struct ExpectedPrice {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PayRequest {
-    /// The provider's opaque token for a card, a wallet, ... Needed unless the order costs nothing, or the provider has a page of its own
-    /// (`adyen`).
+    /// The provider's opaque token for a card, a wallet, ... Needed unless the order costs nothing, or the provider has
+    /// a page of its own (`adyen`).
     #[schema(pattern = "^[!-~]{1,128}$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub payment_method: Option<String>,
-    /// `price` of the order, as shown to the buyer. If the order has another price now, nothing is charged, and the answer is
-    /// `PRICE_CHANGED`.
+    /// `price` of the order, as shown to the buyer. If the order has another price now, nothing is charged, and the
+    /// answer is `PRICE_CHANGED`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub price: Option<ExpectedPrice>,
-    /// The account at a payment provider to which the token belongs: `payment_account` of the order. Without it, the account `default`, or
-    /// the house's first account if the house does not use that one.
+    /// The account at a payment provider to which the token belongs: `payment_account` of the order. Without it, the
+    /// account `default`, or the house's first account if the house does not use that one.
     #[schema(max_length = 24)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub account: Option<String>,
@@ -46,8 +46,8 @@ pub struct PayRequest {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct PayAnswer {
-    /// `paid`; `processing`: repeat the request; `action_required`: the buyer has to confirm the payment. After `DELETE` also `pending`:
-    /// the order can be paid with another method.
+    /// `paid`; `processing`: repeat the request; `action_required`: the buyer has to confirm the payment. After
+    /// `DELETE` also `pending`: the order can be paid with another method.
     pub status: Cow<'static, str>,
     /// Empty until the order is paid.
     pub ticket_ids: Vec<String>,
@@ -58,8 +58,8 @@ pub struct PayAnswer {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ResumeRequest {
-    /// The value that the provider's page returned to the buyer's browser: `sessionResult` with `adyen`. With `stripe` and `sandbox` it is
-    /// empty, and may have 128 characters.
+    /// The value that the provider's page returned to the buyer's browser: `sessionResult` with `adyen`. With `stripe`
+    /// and `sandbox` it is empty, and may have 128 characters.
     #[serde(default)]
     #[schema(pattern = "^[!-~]{0,8192}$")]
     pub proof: String,
@@ -72,25 +72,27 @@ pub struct RefundRequest {
     #[schema(min_items = 1, max_items = 64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ticket_ids: Option<Vec<String>>,
-    /// `true`: the failed refunds of this order (`GET /api/v1/events/{id}/refunds`) are not retried and its debts end, because you refund
-    /// them with another method, for example by bank transfer. Nothing else is refunded, and no till changes. It is checked like a payout.
+    /// `true`: the failed refunds of this order (`GET /api/v1/events/{id}/refunds`) are not retried and its debts end,
+    /// because you refund them with another method, for example by bank transfer. Nothing else is refunded, and no till
+    /// changes. It is checked like a payout.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub paid_otherwise: bool,
-    /// With `paid_otherwise`: overrides the same holds as in a payout, for example to close a debt that a chargeback has paid.
+    /// With `paid_otherwise`: overrides the same holds as in a payout, for example to close a debt that a chargeback
+    /// has paid.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub despite_dispute: bool,
     /// The total fee that the organizer retains for these tickets.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fee: Option<ExpectedPrice>,
-    /// Refunds this amount instead of tickets, which stay valid. It comes from retained fees first; the rest is deducted from later
-    /// refunds. It requires an `Idempotency-Key`.
+    /// Refunds this amount instead of tickets, which stay valid. It comes from retained fees first; the rest is
+    /// deducted from later refunds. It requires an `Idempotency-Key`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub amount: Option<ExpectedPrice>,
     /// Withdraws credit that this order has granted, instead of refunding tickets. It requires an `Idempotency-Key`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub credit: Option<CreditRefund>,
-    /// `false`: money that the box office has taken becomes a debt. Absent or `true`: the caller pays it out now, from their own till.
-    /// It always becomes a debt if its payout is held; the `parts` of the answer say so.
+    /// `false`: money that the box office has taken becomes a debt. Absent or `true`: the caller pays it out now, from
+    /// their own till. It always becomes a debt if its payout is held; the `parts` of the answer say so.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pay_out: Option<bool>,
 }
@@ -134,8 +136,8 @@ pub struct RefundPart {
     /// `online`, `cash`, `card`, `transfer` or `credit`.
     pub method: Cow<'static, str>,
     pub amount: Price,
-    /// `pending`: the payment provider carries it out. `paid_out`: the caller pays it from their till. `owed`: a clerk pays it out
-    /// later. `credited`: it is added to the buyer's credit.
+    /// `pending`: the payment provider carries it out. `paid_out`: the caller pays it from their till. `owed`: a clerk
+    /// pays it out later. `credited`: it is added to the buyer's credit.
     pub state: Cow<'static, str>,
 }
 
@@ -163,7 +165,8 @@ pub struct NumberedSeat {
     pub place: PlaceView,
     /// Null if the event has no ticket types.
     pub ticket_type: Option<String>,
-    /// Whether the whole price of the ordinary `ticket_type` is waived. Show "Complimentary" instead of its name. Absent if not.
+    /// Whether the whole price of the ordinary `ticket_type` is waived. Show "Complimentary" instead of its name.
+    /// Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub complimentary: bool,
@@ -194,7 +197,8 @@ pub struct StandingPlaces {
     pub entrance: Option<String>,
     /// Null if the event has no ticket types.
     pub ticket_type: Option<String>,
-    /// Whether the whole price of the ordinary `ticket_type` is waived. Show "Complimentary" instead of its name. Absent if not.
+    /// Whether the whole price of the ordinary `ticket_type` is waived. Show "Complimentary" instead of its name.
+    /// Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub complimentary: bool,
@@ -226,8 +230,8 @@ pub struct ShowQuery {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TicketTypesRequest {
-    /// The name of a ticket type for each seat, in the order of the order's seats. Each place in a standing section counts as
-    /// a seat.
+    /// The name of a ticket type for each seat, in the order of the order's seats. Each place in a standing section
+    /// counts as a seat.
     #[schema(min_items = 1, max_items = 64)]
     pub types: Vec<String>,
 }
@@ -274,12 +278,14 @@ pub struct OrderView {
     /// Payments and refunds. Only in the answer to `GET`, and absent if nothing was paid.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub money: Option<MoneyView>,
-    /// Chargebacks and payments that failed after the sale, oldest first. Only in the answer to `GET`, and absent if there are none.
+    /// Chargebacks and payments that failed after the sale, oldest first. Only in the answer to `GET`, and absent if
+    /// there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub disputes: Vec<DisputeView>,
-    /// Movements of money whose outcome is open. While there is one, the tickets admit, but returns, resales, exchanges, refunds and
-    /// payouts are refused with `PAYMENT_SUSPENDED`. Only in the answer to `GET`, and absent if there are none.
+    /// Movements of money whose outcome is open. While there is one, the tickets admit, but returns, resales,
+    /// exchanges, refunds and payouts are refused with `PAYMENT_SUSPENDED`. Only in the answer to `GET`, and absent if
+    /// there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub suspensions: Vec<SuspensionView>,
@@ -293,16 +299,17 @@ pub struct OrderView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 64)]
     pub resold_seats: Option<u8>,
-    /// Whether it is an unpaid reservation that the box office has made. Only in the answer to `GET`, and absent if not.
+    /// Whether it is an unpaid reservation that the box office has made. Only in the answer to `GET`, and absent if
+    /// not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub reserved_by_office: bool,
-    /// Present while the order waits for a bank transfer, and after it has expired without one. Only in the answers to `GET` and to the
-    /// choice.
+    /// Present while the order waits for a bank transfer, and after it has expired without one. Only in the answers to
+    /// `GET` and to the choice.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bank_transfer: Option<BankTransferView>,
-    /// The deadline that the order would get if its buyer chose a bank transfer now. Only in the answer to `GET`, and absent if that is
-    /// not possible.
+    /// The deadline that the order would get if its buyer chose a bank transfer now. Only in the answer to `GET`, and
+    /// absent if that is not possible.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bank_transfer_until: Option<String>,
     /// Empty until the order is paid.
@@ -311,21 +318,22 @@ pub struct OrderView {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub returned_ticket_ids: Vec<String>,
-    /// The account at which a new payment should begin now, or at which the buyer has to act. Only in the answer to the buyer's `GET`, and
-    /// absent if the cluster has only one.
+    /// The account at which a new payment should begin now, or at which the buyer has to act. Only in the answer to the
+    /// buyer's `GET`, and absent if the cluster has only one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub payment_account: Option<String>,
     /// Remaining payment attempts.
     #[schema(minimum = 0, maximum = 255)]
     pub attempts_left: u8,
-    /// The action that the buyer has to take; null unless `status` is `action_required`, and for all callers but the buyer.
+    /// The action that the buyer has to take; null unless `status` is `action_required`, and for all callers but the
+    /// buyer.
     pub action: Option<BuyerActionView>,
-    /// When the buyer can reserve seats for the event again, after too many unpaid orders. Absent if that is possible now, and for
-    /// everyone but the buyer.
+    /// When the buyer can reserve seats for the event again, after too many unpaid orders. Absent if that is possible
+    /// now, and for everyone but the buyer.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub paused_until: Option<String>,
-    /// The latest email about the order: `none`, `due`, `sent`, or `undeliverable` if the buyer has no address or the mail server refuses
-    /// it.
+    /// The latest email about the order: `none`, `due`, `sent`, or `undeliverable` if the buyer has no address or the
+    /// mail server refuses it.
     pub mail: Cow<'static, str>,
 }
 
@@ -349,7 +357,8 @@ pub struct MoneyView {
     pub paid: Price,
     /// Refunds that are complete, pending or owed. The organizer can keep a part of the price of returned tickets.
     pub returned: Price,
-    /// The part of `returned` that the buyer's bank has rejected, for example because the card was closed. Absent if it is 0.
+    /// The part of `returned` that the buyer's bank has rejected, for example because the card was closed. Absent if it
+    /// is 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stuck: Option<Price>,
     /// The part of `returned` that the payment provider still has to carry out. Absent if it is 0.
@@ -358,7 +367,8 @@ pub struct MoneyView {
     /// The part of `returned` that the box office has to pay out. Absent if it is 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub owed: Option<Price>,
-    /// The part of `returned` that the box office has paid out, or that the organizer has paid in another way. Absent if it is 0.
+    /// The part of `returned` that the box office has paid out, or that the organizer has paid in another way. Absent
+    /// if it is 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub paid_out: Option<Price>,
     /// The part of `returned` that has paid for tickets of another event in an exchange. Absent if it is 0.
@@ -378,8 +388,8 @@ pub struct MoneyView {
 /// A chargeback, or a payment that has failed after the sale.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct DisputeView {
-    /// `charged_back`: the bank has taken the money, and the dispute is open or lost. `won`: the organizer has the money again.
-    /// `bounced`: the debit has failed.
+    /// `charged_back`: the bank has taken the money, and the dispute is open or lost. `won`: the organizer has the
+    /// money again. `bounced`: the debit has failed.
     pub status: Cow<'static, str>,
     pub amount: Price,
     /// The payment provider's code, for example `fraudulent`.
@@ -391,9 +401,10 @@ pub struct DisputeView {
 /// A movement of money that suspends the payment of an order.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct SuspensionView {
-    /// `capture_failed`, `refund_failed`: the payment provider is repeating the movement, for up to ten days. `bank_debit`: a clerk has to
-    /// decide about a debit on the bank statement.
-    /// `exchange`: the event was cancelled, and the money is going back to the payment of the order from which an exchange has brought it.
+    /// `capture_failed`, `refund_failed`: the payment provider is repeating the movement, for up to ten days.
+    /// `bank_debit`: a clerk has to decide about a debit on the bank statement.
+    /// `exchange`: the event was cancelled, and the money is going back to the payment of the order from which an
+    /// exchange has brought it.
     pub cause: Cow<'static, str>,
     pub amount: Price,
     /// The payment provider's text. Empty for the buyer.
@@ -477,7 +488,8 @@ pub struct TicketAnswers {
     pub section: String,
     /// Null if the event has no ticket types.
     pub ticket_type: Option<String>,
-    /// Whether the whole price of the ordinary `ticket_type` is waived. Show "Complimentary" instead of its name. Absent if not.
+    /// Whether the whole price of the ordinary `ticket_type` is waived. Show "Complimentary" instead of its name.
+    /// Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub complimentary: bool,
@@ -485,14 +497,16 @@ pub struct TicketAnswers {
     pub name: Option<String>,
     /// By the id of the question. Consent is the answer `yes`.
     pub answers: BTreeMap<String, String>,
-    /// Ids of the `questions` that are not asked for this ticket, because of its area or its type. Absent if there are none.
+    /// Ids of the `questions` that are not asked for this ticket, because of its area or its type. Absent if there are
+    /// none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub not_asked: Vec<String>,
 }
 
 impl TicketAnswers {
-    /// Tells the ticket from the others of its order, whose positions change when one is returned. Equal for unpaid standing places.
+    /// Tells the ticket from the others of its order, whose positions change when one is returned. Equal for unpaid
+    /// standing places.
     pub fn key(&self) -> String {
         let place = self.seat.as_ref().or(self.ticket_id.as_ref());
         format!("{} {}", self.section, place.map_or("", String::as_str))
@@ -506,7 +520,8 @@ impl TicketAnswers {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct AnswersRequest {
-    /// For each ticket, in their order: answers by the id of the question. Absent ones stay unchanged, and empty ones are deleted.
+    /// For each ticket, in their order: answers by the id of the question. Absent ones stay unchanged, and empty ones
+    /// are deleted.
     #[schema(min_items = 1, max_items = 64)]
     pub tickets: Vec<BTreeMap<String, String>>,
     /// The same for the questions that are asked once for the order.
@@ -518,7 +533,8 @@ pub struct AnswersRequest {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NamesRequest {
-    /// One for each of the `tickets` of `GET /api/v1/orders/{id}/answers`. Null leaves a name as it is, and an empty one deletes it.
+    /// One for each of the `tickets` of `GET /api/v1/orders/{id}/answers`. Null leaves a name as it is, and an empty
+    /// one deletes it.
     #[schema(min_items = 1, max_items = 64)]
     pub names: Vec<Option<String>>,
 }
@@ -537,7 +553,8 @@ pub enum OrderState {
 }
 
 impl OrderState {
-    /// Reads the API's name of a value. A name from a later release counts as `processing`, so that the client asks again.
+    /// Reads the API's name of a value. A name from a later release counts as `processing`, so that the client asks
+    /// again.
     pub fn of(name: &str) -> Self {
         match name {
             "pending" => Self::Pending,

@@ -30,8 +30,8 @@ pub struct PhaseRequest {
     /// Without it, the phase lasts as long as the nights sell.
     #[schema(format = "date-time")]
     pub ends_at: Option<String>,
-    /// The part of each section of each night that the phase sells, in addition to what earlier phases have left. Without it, the phase
-    /// sells all seats.
+    /// The part of each section of each night that the phase sells, in addition to what earlier phases have left.
+    /// Without it, the phase sells all seats.
     #[schema(minimum = 1, maximum = 100)]
     pub share_percent: Option<u8>,
     /// Buyers admitted per minute.
@@ -53,8 +53,8 @@ pub struct PhaseRequest {
     pub ballot: Option<BallotTerms>,
 }
 
-/// Fields that are left out stay. They have the meanings of those that create a phase. Times that have passed cannot be changed,
-/// except while a ballot's `lost_draw` is `undecided`.
+/// Fields that are left out stay. They have the meanings of those that create a phase. Times that have passed cannot be
+/// changed, except while a ballot's `lost_draw` is `undecided`.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(default, deny_unknown_fields)]
 pub struct PhaseChange {
@@ -86,8 +86,8 @@ pub struct PhaseChange {
     /// After the registration has closed it can only grow, which admits further people in the drawn order.
     #[schema(minimum = 1, maximum = 10000000)]
     pub winners: Option<u32>,
-    /// `pause`, `resume`, or `close`, which ends the phase for good. The nights' own sale still waits for the planned end of a closed
-    /// phase. `start_sale` closes the phase too, and ends that wait.
+    /// `pause`, `resume`, or `close`, which ends the phase for good. The nights' own sale still waits for the planned
+    /// end of a closed phase. `start_sale` closes the phase too, and ends that wait.
     #[schema(pattern = "^(pause|resume|close|start_sale)$")]
     pub action: Option<String>,
 }
@@ -96,7 +96,8 @@ pub struct PhaseChange {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct LostDrawDecision {
-    /// `repeat` repeats the published draw. `redraw` orders a new draw with a future round, which makes earlier results void.
+    /// `repeat` repeats the published draw. `redraw` orders a new draw with a future round, which makes earlier results
+    /// void.
     #[schema(pattern = "^(repeat|redraw)$")]
     pub decision: String,
     /// For `repeat`: the published fingerprint of the roster, 64 hexadecimal digits.
@@ -157,7 +158,8 @@ pub struct PhaseDetails {
     /// Absent unless a restore or a repair may have lost a draw.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lost_draw: Option<LostDrawState>,
-    /// The phase was closed early, and the nights' own sale waits for its `ends_at`, or without one for the action `start_sale`.
+    /// The phase was closed early, and the nights' own sale waits for its `ends_at`, or without one for the action
+    /// `start_sale`.
     #[serde(default)]
     pub delays_general_sale: bool,
     /// None after the phase has ended.
@@ -196,7 +198,8 @@ pub enum PhaseWarning {
     NoSeats,
     /// No list is uploaded, so nobody can join.
     NoList,
-    /// It is the last phase, ends after the nights' own sale was to open, and is not for everybody. That sale waits for its end.
+    /// It is the last phase, ends after the nights' own sale was to open, and is not for everybody. That sale waits for
+    /// its end.
     DelaysGeneralSale,
 }
 

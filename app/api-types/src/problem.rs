@@ -53,8 +53,8 @@ impl Code {
         }
     }
 
-    /// Whether the request has certainly not been carried out, and repeating it soon would not help. `INTERNAL` is neither final nor
-    /// temporary.
+    /// Whether the request has certainly not been carried out, and repeating it soon would not help. `INTERNAL` is
+    /// neither final nor temporary.
     pub fn is_final(self) -> bool {
         !self.is_temporary() && !self.status.is_server_error()
     }
@@ -99,7 +99,8 @@ codes! {
     FORBIDDEN = FORBIDDEN, "Not allowed";
     /// The node has received more than 20 invalid API keys in a second. Valid keys are not affected.
     TOO_MANY_WRONG_KEYS = TOO_MANY_REQUESTS, "Too many wrong keys";
-    /// The caller's member role lacks the right for this request. At the operators' API: the role of the certificate or key does.
+    /// The caller's member role lacks the right for this request. At the operators' API: the role of the certificate or
+    /// key does.
     ROLE_MISSING = FORBIDDEN, "The role does not allow this";
     /// The path has no route.
     NOT_FOUND = NOT_FOUND, "No such resource";
@@ -115,19 +116,20 @@ codes! {
     CHART_INVALID = UNPROCESSABLE_ENTITY, "The hall plan has faults";
     /// The uploaded list of another system's tickets cannot be imported.
     TICKET_LIST_INVALID = UNPROCESSABLE_ENTITY, "The list of tickets cannot be used";
-    /// The uploaded file cannot be added to the access list of a phase. The member `preview` has the faults and their lines.
+    /// The uploaded file cannot be added to the access list of a phase. The member `preview` has the faults and their
+    /// lines.
     ACCESS_LIST_INVALID = UNPROCESSABLE_ENTITY, "The access list cannot be used";
-    /// The bank statement cannot be read, or is of another account. Nothing was imported. The member `reason` is `too_large`,
-    /// `damaged`, `not_camt`, `no_header`, `unconfirmed`, `mapping`, `no_currency`, `other_account` or `value`. For a table, the
-    /// member `table` shows its columns with a proposal.
+    /// The bank statement cannot be read, or is of another account. Nothing was imported. The member `reason` is
+    /// `too_large`, `damaged`, `not_camt`, `no_header`, `unconfirmed`, `mapping`, `no_currency`, `other_account` or
+    /// `value`. For a table, the member `table` shows its columns with a proposal.
     STATEMENT_INVALID = UNPROCESSABLE_ENTITY, "The bank statement cannot be used";
     BANK_ACCOUNT_MISSING = CONFLICT, "The house has no bank account";
     /// The entry or the payout file is no longer in the list, or belongs to another house.
     BANK_ENTRY_UNKNOWN = NOT_FOUND, "No such bank entry";
     /// Another import or clerk has changed the same entries. Repeating the request is safe.
     BANK_ENTRY_CHANGED = CONFLICT, "The bank entry was changed at the same time";
-    /// The cluster was restored, so the bank may have payout files that it does not know. Import the statements since the backup,
-    /// and then dismiss the notice `restored`.
+    /// The cluster was restored, so the bank may have payout files that it does not know. Import the statements since
+    /// the backup, and then dismiss the notice `restored`.
     BANK_CHECK_NEEDED = CONFLICT, "Payout files may be missing after a restore";
     /// The entry is less than the member `price`. Send `accept_shortfall` to book it anyway.
     PAYMENT_SHORT = CONFLICT, "The payment is less than the price";
@@ -167,24 +169,25 @@ codes! {
     ORDER_INVALID = UNPROCESSABLE_ENTITY, "These seats cannot be one order";
     /// The member `max` is the event's limit per order.
     TOO_MANY_SEATS = UNPROCESSABLE_ENTITY, "Too many seats in one order";
-    /// A requested seat is held or sold. The member `available_alternatives` has seats nearby. Try again with a new `Idempotency-Key`.
+    /// A requested seat is held or sold. The member `available_alternatives` has seats nearby. Try again with a new
+    /// `Idempotency-Key`.
     SEAT_TAKEN = CONFLICT, "A seat is taken";
     /// The member `left` says how many are available. Try again with a new `Idempotency-Key`.
     NOT_ENOUGH_SEATS = CONFLICT, "Not enough seats are left";
     /// The buyer would exceed the event's `max_per_buyer`. The member `left` says how many seats remain.
     ALLOWANCE_EXCEEDED = FORBIDDEN, "More seats than one person may have";
-    /// The event forbids leaving a single seat empty. The member `seat_id` names it, and `available_alternatives` are seats that leave
-    /// none.
+    /// The event forbids leaving a single seat empty. The member `seat_id` names it, and `available_alternatives` are
+    /// seats that leave none.
     SINGLE_SEAT_LEFT = CONFLICT, "A single free seat would be left";
-    /// The new order needs the seats or the allowance of the one that it replaces, and released seats are not available at once.
-    /// Or only the box office can change the reservation.
+    /// The new order needs the seats or the allowance of the one that it replaces, and released seats are not available
+    /// at once. Or only the box office can change the reservation.
     ORDER_NOT_REPLACEABLE = CONFLICT, "Give the reserved seats back first";
-    /// The buyer may have sent the money, so price, seats and buyer stay. The buyer can cancel the order, and the box office can change
-    /// it.
+    /// The buyer may have sent the money, so price, seats and buyer stay. The buyer can cancel the order, and the box
+    /// office can change it.
     ORDER_AWAITS_TRANSFER = CONFLICT, "The order waits for a bank transfer";
-    /// The member `reason` is `off`, `no_account` (of the house), `too_late`, `people_wait` (in a waiting room), `limit` (of unpaid
-    /// tickets) or `order`: it costs nothing, has resale tickets or is a reservation, its buyer has had a cooldown, or the sale is paused
-    /// or over.
+    /// The member `reason` is `off`, `no_account` (of the house), `too_late`, `people_wait` (in a waiting room),
+    /// `limit` (of unpaid tickets) or `order`: it costs nothing, has resale tickets or is a reservation, its buyer has
+    /// had a cooldown, or the sale is paused or over.
     BANK_TRANSFER_UNAVAILABLE = CONFLICT, "Bank transfer is not available";
     /// Cooldown after repeated unpaid holds. The member `until` says when the buyer may reserve again.
     TOO_MANY_UNPAID = TOO_MANY_REQUESTS, "Too many reservations were not paid";
@@ -229,16 +232,17 @@ codes! {
     SETUP_CODE_EXPIRED = CONFLICT, "The setup code has expired";
     /// Each setup code is for one phone.
     SETUP_CODE_USED = CONFLICT, "The setup code was used";
-    /// The member who created the code no longer has the right `doors`, or the API key that created it was revoked or has expired.
+    /// The member who created the code no longer has the right `doors`, or the API key that created it was revoked or
+    /// has expired.
     SETUP_CODE_REVOKED = CONFLICT, "The setup code was revoked";
     SCANNER_UNKNOWN = NOT_FOUND, "No such scanner";
     SCANNERS_MAX = CONFLICT, "Too many scanners";
     NEW_CODES_MAX = CONFLICT, "The ticket has had too many new codes";
-    /// The changes after the cursor are no longer kept. Scanners load the list of tickets again. Readers of the feed load the present
-    /// state again, and continue from the member `cursor`.
+    /// The changes after the cursor are no longer kept. Scanners load the list of tickets again. Readers of the feed
+    /// load the present state again, and continue from the member `cursor`.
     FEED_GONE = GONE, "These changes are not kept any more";
-    /// The cluster was restored from a backup, so facts that were read may have been undone. Load the present state again, and continue
-    /// from the member `cursor`.
+    /// The cluster was restored from a backup, so facts that were read may have been undone. Load the present state
+    /// again, and continue from the member `cursor`.
     FEED_REWOUND = GONE, "The feed was rewound by a restore";
     /// The cursor is malformed, or lies behind the end of the feed. Send `next` of a page unchanged.
     CURSOR_INVALID = BAD_REQUEST, "The cursor could not be read";
@@ -272,7 +276,8 @@ codes! {
     NOT_ON_LIST = FORBIDDEN, "Your email address is not on the list";
     /// The phase has sold its share of this section. Other sections, other nights or a later phase may have seats.
     PHASE_SHARE_SOLD = CONFLICT, "No more seats of this section are sold in this phase";
-    /// The area or tier is outside its sale period, closed, for the box office, or needs a promo code that names it. The member `section` has its name.
+    /// The area or tier is outside its sale period, closed, for the box office, or needs a promo code that names it.
+    /// The member `section` has its name.
     AREA_NOT_ON_SALE = CONFLICT, "This ticket is not on sale";
     /// The extra in the member `area` is sold only with a ticket, or to its holder.
     EXTRA_NEEDS_TICKET = CONFLICT, "This extra needs a ticket";
@@ -282,7 +287,8 @@ codes! {
     ADULT_NEEDED = CONFLICT, "This ticket type needs an adult's ticket";
     /// The caller has registered for the ballot, and their position is not among the winners.
     NOT_SELECTED = FORBIDDEN, "You were not selected in the ballot";
-    /// Many people are joining or requesting sign-in codes. Solve the member `challenge`, and send the solution in the header `altcha`.
+    /// Many people are joining or requesting sign-in codes. Solve the member `challenge`, and send the solution in the
+    /// header `altcha`.
     CHALLENGE_REQUIRED = PRECONDITION_REQUIRED, "Solve the challenge and repeat the request";
     /// The solution is wrong, expired, or for another person or event. The member `challenge` is a new challenge.
     CHALLENGE_INVALID = FORBIDDEN, "The solution of the challenge does not count";
@@ -293,7 +299,8 @@ codes! {
     BEACON_VALUE_WRONG = UNPROCESSABLE_ENTITY, "This value does not decide the draw";
     /// No restore or repair has lost the draw of this ballot, or it was already decided otherwise.
     DRAW_NOT_LOST = CONFLICT, "The ballot does not wait for a decision";
-    /// The fingerprint is not that of the registrations that have survived, or the round is not the one that follows from their end.
+    /// The fingerprint is not that of the registrations that have survived, or the round is not the one that follows
+    /// from their end.
     DRAW_DIFFERS = CONFLICT, "This draw cannot be repeated";
     /// The order has ended. The member `reason` says why.
     ORDER_OVER = CONFLICT, "The order is over";
@@ -305,10 +312,11 @@ codes! {
     ORDER_NOT_HELD_YET = CONFLICT, "The order's seats are still being held";
     /// The seats stay held while the member `attempts_left` is above 0.
     PAYMENT_DECLINED = PAYMENT_REQUIRED, "The payment was declined";
-    /// No payment method can charge the order's price. The member `minimum` is the lowest amount that can be paid, in minor
-    /// units; it is absent if the amount or its currency is not supported at all.
+    /// No payment method can charge the order's price. The member `minimum` is the lowest amount that can be paid, in
+    /// minor units; it is absent if the amount or its currency is not supported at all.
     AMOUNT_NOT_PAYABLE = UNPROCESSABLE_ENTITY, "This price cannot be paid online";
-    /// No payment has begun. The member `account` names the account to pay with; a token of another account is not valid there.
+    /// No payment has begun. The member `account` names the account to pay with; a token of another account is not
+    /// valid there.
     PAYMENT_ACCOUNT_UNAVAILABLE = CONFLICT, "This payment account cannot be used now";
     /// The event asks for names or answers before the payment. See `GET /api/v1/orders/{id}/answers`.
     ANSWERS_MISSING = UNPROCESSABLE_ENTITY, "Questions are not answered yet";
@@ -326,7 +334,8 @@ codes! {
     TICKET_PASSED_ON = CONFLICT, "The ticket belongs to somebody else now";
     /// The event is protected against resale, so only the box office can change a name after the purchase.
     NAME_LOCKED = CONFLICT, "Only the box office can change the name";
-    /// An account cannot be erased while it has valid tickets for an event that is protected against resale. See the member `order_id`.
+    /// An account cannot be erased while it has valid tickets for an event that is protected against resale. See the
+    /// member `order_id`.
     NAME_IN_USE = CONFLICT, "Personal tickets still need this name";
     /// Delivery is delayed. The member `delivered_at` says until when.
     TICKETS_LATER = CONFLICT, "The tickets come shortly before the event";
@@ -357,9 +366,11 @@ codes! {
     REFUND_NOT_FAILED = CONFLICT, "No refund of this order has failed";
     /// The member `max` is the highest amount that is possible, in minor units.
     AMOUNT_TOO_HIGH = UNPROCESSABLE_ENTITY, "The amount is too high";
-    /// The buyer has the money from a chargeback, or the payment has failed. No amount can be refunded. With the member `hold`, the buyer may have it, and a payout needs `despite_dispute`.
+    /// The buyer has the money from a chargeback, or the payment has failed. No amount can be refunded. With the member
+    /// `hold`, the buyer may have it, and a payout needs `despite_dispute`.
     PAYMENT_DISPUTED = CONFLICT, "The buyer's bank has taken the payment back";
-    /// The provider is repeating a failed capture or refund, or a debit on the bank statement waits for a clerk. Tickets stay valid.
+    /// The provider is repeating a failed capture or refund, or a debit on the bank statement waits for a clerk.
+    /// Tickets stay valid.
     PAYMENT_SUSPENDED = CONFLICT, "The payment is being checked";
     /// The order has no debt, or another clerk has paid it out.
     NOTHING_OWED = CONFLICT, "Nothing is owed for this order";
@@ -374,8 +385,8 @@ codes! {
     EVENT_ARCHIVED = CONFLICT, "The event is archived";
     /// The event has orders, its sale is not closed, or it cannot be archived yet.
     EVENT_IN_USE = CONFLICT, "The event is in use";
-    /// The restored shop stays closed. The member `reason` is `old_shop_answers` with the member `address`, `old_shop_sells`,
-    /// `provider_unreachable` or `list_changed`.
+    /// The restored shop stays closed. The member `reason` is `old_shop_answers` with the member `address`,
+    /// `old_shop_sells`, `provider_unreachable` or `list_changed`.
     RESUME_REFUSED = CONFLICT, "The shop cannot be resumed";
     /// The webhook is forged, too old or malformed.
     WEBHOOK_INVALID = BAD_REQUEST, "The webhook was not accepted";
@@ -405,8 +416,8 @@ codes! {
     INTERNAL = INTERNAL_SERVER_ERROR, "Internal error";
 }
 
-/// The member `cause`: what is wrong with the field, for clients that show their own text. It is displayed as the problem's `detail`.
-/// Clients depend on the names of variants and fields, so they never change.
+/// The member `cause`: what is wrong with the field, for clients that show their own text. It is displayed as the
+/// problem's `detail`. Clients depend on the names of variants and fields, so they never change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "code", rename_all = "snake_case")]
 pub enum FieldCause {

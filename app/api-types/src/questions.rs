@@ -12,7 +12,8 @@ pub struct Question {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(pattern = "^[0-9a-f]{8}$")]
     pub id: Option<String>,
-    /// `name` (of the attendee; at most one such question), `text`, `choice`, `consent` or `date` (answered as YYYY-MM-DD).
+    /// `name` (of the attendee; at most one such question), `text`, `choice`, `consent` or `date` (answered as
+    /// YYYY-MM-DD).
     #[schema(pattern = "^(name|text|choice|consent|date)$")]
     pub kind: String,
     /// May be empty for `name`.
@@ -34,7 +35,8 @@ pub struct Question {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 200)]
     pub areas: Vec<String>,
-    /// Names of the ticket types for which it is asked; by default all. Extras have no type, and depend on `areas` alone.
+    /// Names of the ticket types for which it is asked; by default all. Extras have no type, and depend on `areas`
+    /// alone.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 8)]
     pub ticket_types: Vec<String>,

@@ -26,17 +26,20 @@ pub struct QueueDocument {
     /// Available seats, as last reported to the waiting room. A buyer's chance is calculated from them.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub available: u64,
-    /// Number of positions that are asked to verify their email address. It is 0 until an unverified address has joined.
+    /// Number of positions that are asked to verify their email address. It is 0 until an unverified address has
+    /// joined.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub called: u64,
-    /// Number of people who verified their address after admission had passed over them, and wait. They are ahead of all others.
+    /// Number of people who verified their address after admission had passed over them, and wait. They are ahead of
+    /// all others.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub late: u64,
-    /// The estimated share of the waiting people who verify their address. Only they count in a buyer's wait and chance.
+    /// The estimated share of the waiting people who verify their address. Only they count in a buyer's wait and
+    /// chance.
     #[schema(minimum = 0, maximum = 100)]
     pub verified_percent: u8,
-    /// The beacon whose value decides the draw: `drand quicknet`, or `test` in demonstrations. Null for events that were
-    /// created below cluster version 3.
+    /// The beacon whose value decides the draw: `drand quicknet`, or `test` in demonstrations. Null for events that
+    /// were created below cluster version 3.
     pub beacon: Option<Cow<'static, str>>,
     /// Null until the roster is closed, if a beacon decides.
     pub draw: Option<DrawDocument>,
@@ -94,10 +97,10 @@ pub struct QueueMessageRequest {
     pub whole_tour: bool,
 }
 
-/// The state of a draw that a restore or a repair may have lost. `undecided`: the ballot waits for its organizer. `repeated`: the
-/// organizer has entered the published fingerprint and round, so the earlier positions apply. `redrawn`: a later round decides, and
-/// earlier positions are void. `possible`: the closing was still to come, and the draw takes place as planned; it replaces a lost one
-/// only if the closing had been brought forward in the lost time.
+/// The state of a draw that a restore or a repair may have lost. `undecided`: the ballot waits for its organizer.
+/// `repeated`: the organizer has entered the published fingerprint and round, so the earlier positions apply.
+/// `redrawn`: a later round decides, and earlier positions are void. `possible`: the closing was still to come, and the
+/// draw takes place as planned; it replaces a lost one only if the closing had been brought forward in the lost time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum LostDrawState {
@@ -123,8 +126,8 @@ impl From<LostDraw> for LostDrawState {
 pub struct JoinQuery {
     /// The id of an event, or of a sale phase.
     pub event_id: String,
-    /// The code or member number, if the phase needs one. The phase's `member_checks` can require a space and the surname or the
-    /// postcode after the number. A buyer who has joined before needs none.
+    /// The code or member number, if the phase needs one. The phase's `member_checks` can require a space and the
+    /// surname or the postcode after the number. A buyer who has joined before needs none.
     #[param(max_length = 256)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub code: Option<String>,
@@ -148,7 +151,8 @@ pub struct JoinAnswer {
     pub queue_position: Option<u64>,
     /// At the present rate; null before the draw and while admission is stopped.
     pub estimated_wait_minutes: Option<f64>,
-    /// The tag of the buyer's group in the draw file: 32 hexadecimal digits. The queue token signs it. Absent without a group.
+    /// The tag of the buyer's group in the draw file: 32 hexadecimal digits. The queue token signs it. Absent without a
+    /// group.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub group: Option<String>,
 }
@@ -244,8 +248,8 @@ pub struct BeaconDraw {
     pub secret: Option<String>,
 }
 
-/// A draw with a secret of the organizer, of an event that was created below cluster version 3. All but `commitment` is null
-/// before the draw.
+/// A draw with a secret of the organizer, of an event that was created below cluster version 3. All but `commitment` is
+/// null before the draw.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct SecretDraw {
     /// SHA-256 of the secret, published when the event is created.
@@ -335,8 +339,8 @@ pub struct GroupProof {
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct QueueStatusAnswer {
-    /// `waiting`, `admitted`, `sold_out`, `expired` or `closed`. After an unverified join also `lapsed`: the position was not verified in time. In a
-    /// ballot also `not_selected`, which changes if the organizer admits further people.
+    /// `waiting`, `admitted`, `sold_out`, `expired` or `closed`. After an unverified join also `lapsed`: the position
+    /// was not verified in time. In a ballot also `not_selected`, which changes if the organizer admits further people.
     pub status: Cow<'static, str>,
     /// Counts from 1; null before the draw.
     #[schema(minimum = 1, maximum = 9007199254740991i64)]
@@ -344,27 +348,29 @@ pub struct QueueStatusAnswer {
     /// Null before the draw.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub people_ahead: Option<u64>,
-    /// At the present rate. Null before the draw, while admission is stopped, and if the position will only be admitted when seats become
-    /// available.
+    /// At the present rate. Null before the draw, while admission is stopped, and if the position will only be admitted
+    /// when seats become available.
     pub estimated_wait_minutes: Option<f64>,
-    /// When the turn ends. Null until the position is admitted, and for a turn that was renewed because the queue is empty: that ends when
-    /// other buyers wait. A pause postpones it by its length, as it does `verify_until`.
+    /// When the turn ends. Null until the position is admitted, and for a turn that was renewed because the queue is
+    /// empty: that ends when other buyers wait. A pause postpones it by its length, as it does `verify_until`.
     pub admitted_until: Option<String>,
     /// The chance that seats are left: `good`, `fair` or `poor`; null before the draw.
     pub odds: Option<Cow<'static, str>>,
     /// The same chance in twentieths: 17 means that 17 of 20 buyers in this position get tickets. Null before the draw.
     #[schema(minimum = 1, maximum = 19)]
     pub chance_in_20: Option<u8>,
-    /// While the draw is pending: the root of the closed roster's Merkle tree. A buyer who keeps it can prove later that the roster was not
-    /// changed after the random value was known.
+    /// While the draw is pending: the root of the closed roster's Merkle tree. A buyer who keeps it can prove later
+    /// that the roster was not changed after the random value was known.
     pub roster_root: Option<String>,
     /// While the draw is pending: when the random value is published, RFC 3339.
     pub draw_at: Option<String>,
-    /// While an unverified position waits: `later`, or `due` when the buyer should sign in and join again, which verifies it.
+    /// While an unverified position waits: `later`, or `due` when the buyer should sign in and join again, which
+    /// verifies it.
     pub verification: Option<Cow<'static, str>>,
     /// When an unverified position lapses, RFC 3339. Null until admission has passed over it.
     pub verify_until: Option<String>,
-    /// The tag of the buyer's group in the draw file: 32 hexadecimal digits. The queue token signs it. Absent without a group.
+    /// The tag of the buyer's group in the draw file: 32 hexadecimal digits. The queue token signs it. Absent without a
+    /// group.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub group: Option<String>,
     #[serde(default)]

@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::schema::ToSchema;
 
-/// The largest groups and all exemptions of a waiting room. A group is the entries of one email domain that is no listed provider or
-/// university.
+/// The largest groups and all exemptions of a waiting room. A group is the entries of one email domain that is no
+/// listed provider or university.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct QueueGroups {
     /// Exemptions can be changed until the roster closes.

@@ -29,7 +29,8 @@ pub struct ExpectationRequest {
     /// The people who are expected at the opening.
     #[schema(minimum = 1, maximum = 10000000)]
     pub people: u32,
-    /// The people whom the machine lets join in a minute, as `usher rehearse` has measured. Null: an assumed figure is used.
+    /// The people whom the machine lets join in a minute, as `usher rehearse` has measured. Null: an assumed figure is
+    /// used.
     #[schema(minimum = 1, maximum = 10000000)]
     #[serde(default)]
     pub arrivals_per_minute: Option<u32>,
@@ -50,7 +51,8 @@ pub struct Readiness {
     pub has_shop_checks: bool,
 }
 
-/// The sale that opens next: a phase of the event's tour, or the event's own sale. If none is left to open, the one that opened last.
+/// The sale that opens next: a phase of the event's tour, or the event's own sale. If none is left to open, the one
+/// that opened last.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct NextSale {
     /// The slug of the event, or else its id.
@@ -126,8 +128,9 @@ pub enum SaleLimit {
 
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct ReadyCheck {
-    /// `mail`, `payment_rate`, `machine`, `waiting_room`, `payment_keys`, `sender_records`, `draw`, `certificate`, `backups`,
-    /// `bot_protection`, or `shop` for any other problem of the shop. One can appear several times, and later releases may add others.
+    /// `mail`, `payment_rate`, `machine`, `waiting_room`, `payment_keys`, `sender_records`, `draw`, `certificate`,
+    /// `backups`, `bot_protection`, or `shop` for any other problem of the shop. One can appear several times, and
+    /// later releases may add others.
     pub check: String,
     pub verdict: Verdict,
     pub title: String,

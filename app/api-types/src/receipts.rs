@@ -37,8 +37,9 @@ pub struct Address {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ReceiptsView {
-    /// The receipt, then its corrections, receipts for seats that the order got later, cancellations and replacements. A document keeps
-    /// its position. Empty until the order is paid, for orders that cost nothing, and for those that were paid below cluster version 4.
+    /// The receipt, then its corrections, receipts for seats that the order got later, cancellations and replacements.
+    /// A document keeps its position. Empty until the order is paid, for orders that cost nothing, and for those that
+    /// were paid below cluster version 4.
     pub receipts: Vec<ReceiptView>,
     /// The company to which the invoice is addressed.
     pub address: Option<Address>,
@@ -96,8 +97,8 @@ pub struct ProFormaView {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub structured: bool,
-    /// Whether it is the latest one, and the order still has its event, its number of tickets and its price, and does not end
-    /// before the due date.
+    /// Whether it is the latest one, and the order still has its event, its number of tickets and its price, and does
+    /// not end before the due date.
     pub current: bool,
 }
 
@@ -108,8 +109,8 @@ pub struct FileQuery {
     #[param(minimum = 1, maximum = 65)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub correction: Option<u8>,
-    /// Position in the list of documents, from 0. It takes precedence over `correction`. Without both: the invoice of the current
-    /// recipient.
+    /// Position in the list of documents, from 0. It takes precedence over `correction`. Without both: the invoice of
+    /// the current recipient.
     #[param(minimum = 0, maximum = 65535)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub document: Option<u16>,

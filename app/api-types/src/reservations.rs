@@ -30,7 +30,8 @@ pub struct ReservationRequest {
     /// 1 to 64 tickets in all.
     #[schema(min_items = 1, max_items = 64)]
     pub tickets: Vec<ReservedTickets>,
-    /// One numbered seat for each ticket, also blocked ones. Empty: the best seats together, in adjacent rows if necessary.
+    /// One numbered seat for each ticket, also blocked ones. Empty: the best seats together, in adjacent rows if
+    /// necessary.
     #[serde(default)]
     #[schema(max_items = 64)]
     pub seat_ids: Vec<String>,
@@ -59,11 +60,13 @@ pub struct ReservationRequest {
 #[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ReservationChange {
-    /// Another event of the same house, with the same currency. The reservation gets the same seats there if they are available.
+    /// Another event of the same house, with the same currency. The reservation gets the same seats there if they are
+    /// available.
     #[schema(format = "uuid")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event_id: Option<String>,
-    /// All tickets after the change, without extras. Further ones get adjacent seats; with fewer, the last seats are released.
+    /// All tickets after the change, without extras. Further ones get adjacent seats; with fewer, the last seats are
+    /// released.
     #[schema(min_items = 1, max_items = 64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tickets: Option<Vec<ReservedTickets>>,
@@ -79,7 +82,8 @@ pub struct ReservationChange {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub without_extras: bool,
-    /// A later deadline, at most 45 days from now. A time after the event becomes its end. It also renews an expired reservation.
+    /// A later deadline, at most 45 days from now. A time after the event becomes its end. It also renews an expired
+    /// reservation.
     #[schema(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub until: Option<String>,

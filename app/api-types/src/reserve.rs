@@ -29,25 +29,26 @@ pub struct ReserveRequest {
     pub general_admission: Vec<StandingWant>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub best_available: Option<BestAvailable>,
-    /// Ticket types of places in `seat_ids` and `general_admission`. The other places get the ordinary type. If a type is not
-    /// possible, nothing is reserved. After `best_available`, set the types on the order.
+    /// Ticket types of places in `seat_ids` and `general_admission`. The other places get the ordinary type. If a type
+    /// is not possible, nothing is reserved. After `best_available`, set the types on the order.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 64)]
     pub ticket_types: Option<Vec<TicketTypeWant>>,
     /// Needed when the event has a waiting room, except for extras and for areas that a promo code unlocks.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub queue_token: Option<String>,
-    /// An unpaid order of the same person for the same event. It ends when the new one has its seats, and stays as it is if the
-    /// reservation is refused. If only extras differ, ticket types and prices are kept.
+    /// An unpaid order of the same person for the same event. It ends when the new one has its seats, and stays as it
+    /// is if the reservation is refused. If only extras differ, ticket types and prices are kept.
     #[schema(format = "uuid")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replaces: Option<String>,
-    /// A promo code. `best_available` prefers seats that are reserved for its holders. The promo code of a replaced order is kept.
+    /// A promo code. `best_available` prefers seats that are reserved for its holders. The promo code of a replaced
+    /// order is kept.
     #[schema(max_length = 100)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub voucher: Option<String>,
-    /// The name of a tracking link, or `source/medium/campaign`, for the sales by source. No text is refused: one that is no valid
-    /// name is changed into one. The source of a replaced order is kept.
+    /// The name of a tracking link, or `source/medium/campaign`, for the sales by source. No text is refused: one that
+    /// is no valid name is changed into one. The source of a replaced order is kept.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub source: Option<String>,
 }
@@ -64,7 +65,8 @@ impl ReserveRequest {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct StandingWant {
-    /// Name of the section. For an area, buyers name the section of its tier; the box office gets the present tier by any of its names.
+    /// Name of the section. For an area, buyers name the section of its tier; the box office gets the present tier by
+    /// any of its names.
     pub section: String,
     #[schema(minimum = 1, maximum = 64)]
     pub count: u8,
@@ -81,7 +83,8 @@ pub struct TicketTypeWant {
     pub count: u8,
 }
 
-/// The best available adjacent seats in one section. More than 16 are found in groups of 16, which can be in different sections.
+/// The best available adjacent seats in one section. More than 16 are found in groups of 16, which can be in different
+/// sections.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BestAvailable {

@@ -174,7 +174,8 @@ pub enum RestoreAnswerKind {
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(default, deny_unknown_fields)]
 pub struct ResumeShopRequest {
-    /// The `fingerprint` of the list that was checked. If the list has changed, the shop stays closed. Absent: any list is accepted.
+    /// The `fingerprint` of the list that was checked. If the list has changed, the shop stays closed. Absent: any list
+    /// is accepted.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(pattern = "^[0-9a-f]{16}$")]
     pub fingerprint: Option<String>,

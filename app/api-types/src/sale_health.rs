@@ -46,7 +46,8 @@ pub enum TroubleCause {
 /// An alert about a sale that does not work. During a pause, its figures include the minutes before the pause.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct Trouble {
-    /// The likely cause: `failed_node`, `declined_payments`, `slow_codes`, `bot_limits`, `no_reservations` or `unknown`.
+    /// The likely cause: `failed_node`, `declined_payments`, `slow_codes`, `bot_limits`, `no_reservations` or
+    /// `unknown`.
     #[schema(value_type = String)]
     pub cause: TroubleCause,
     /// Whether fewer than a quarter of the admitted people, or of the payments, succeed.

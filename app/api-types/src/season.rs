@@ -40,7 +40,8 @@ pub struct SeasonQuery {
 
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct SeasonView {
-    /// By their first matching date; with the `period` `past`, the latest first. A production can continue on the next page.
+    /// By their first matching date; with the `period` `past`, the latest first. A production can continue on the next
+    /// page.
     pub productions: Vec<SeasonProduction>,
     /// Of all matching events, on all pages.
     pub totals: SeasonTotals,

@@ -36,8 +36,8 @@ pub struct StandbyView {
     pub max: u8,
     /// Whether there are wheelchair spaces.
     pub accessible: bool,
-    /// Names of the categories to choose from, or of the sections without a hall plan. If only some areas are sold out, the list
-    /// has those, and a request has to name at least one of them.
+    /// Names of the categories to choose from, or of the sections without a hall plan. If only some areas are sold out,
+    /// the list has those, and a request has to name at least one of them.
     pub categories: Vec<String>,
 }
 
@@ -84,7 +84,8 @@ pub struct StandbyChange {
     /// A closed list accepts no entries and makes no offers. Existing entries keep their positions.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub closed: Option<bool>,
-    /// How long seats are reserved for a person. Before the event, it is at most a quarter of the time until the list closes.
+    /// How long seats are reserved for a person. Before the event, it is at most a quarter of the time until the list
+    /// closes.
     #[schema(minimum = 30, maximum = 10080)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub offer_minutes: Option<u32>,

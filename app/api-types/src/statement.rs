@@ -33,7 +33,8 @@ pub struct CurrencyStatement {
     pub currency: String,
     /// All accounts. Their opening balances add up to 0, and so do their closing balances.
     pub accounts: Vec<AccountBalance>,
-    /// The month's debits and credits of `provider` by payment account. Absent if all of them belong to the default account.
+    /// The month's debits and credits of `provider` by payment account. Absent if all of them belong to the default
+    /// account.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub payment_accounts: Vec<PaymentAccountSum>,
     /// The accounts `cash`, `card` and `transfer` by clerk.
@@ -45,8 +46,8 @@ pub struct CurrencyStatement {
 /// Amounts are in minor units. Balances are debits less credits.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct AccountBalance {
-    /// `provider`, `cash`, `card`, `transfer`, `paid_otherwise`, `pending_refunds`, `owed`, `credit`, `exchanges`, `sales`, `fees` or
-    /// `chargebacks`. There can be others later.
+    /// `provider`, `cash`, `card`, `transfer`, `paid_otherwise`, `pending_refunds`, `owed`, `credit`, `exchanges`,
+    /// `sales`, `fees` or `chargebacks`. There can be others later.
     pub account: String,
     /// Only for tills.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -108,12 +108,12 @@ pub struct SubscriptionView {
     /// Null: all events of the house.
     pub event_id: Option<String>,
     pub scheme: SignatureScheme,
-    /// `member_id` of the admin who has chosen the URL, or has taken the webhook over. Null for an operator, and if that was below
-    /// cluster version 6.
+    /// `member_id` of the admin who has chosen the URL, or has taken the webhook over. Null for an operator, and if
+    /// that was below cluster version 6.
     #[serde(default)]
     pub set_up_by: Option<String>,
-    /// Whether that member is no longer an admin, or the API key that has chosen the URL was revoked or has expired. Nothing is sent
-    /// until an admin enables the webhook, and thereby takes it over.
+    /// Whether that member is no longer an admin, or the API key that has chosen the URL was revoked or has expired.
+    /// Nothing is sent until an admin enables the webhook, and thereby takes it over.
     #[serde(default)]
     pub has_lost_admin: bool,
     pub enabled: bool,
@@ -160,7 +160,8 @@ pub struct ReplayRequest {
     /// Continues at this cursor of the feed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cursor: Option<String>,
-    /// Skips only the message with this id, which must be the webhook's `failing_message_id`. Repeating it changes nothing.
+    /// Skips only the message with this id, which must be the webhook's `failing_message_id`. Repeating it changes
+    /// nothing.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub skip: Option<String>,
 }
@@ -199,7 +200,8 @@ pub enum DeliveryOutcome {
 pub struct DeliveryAttempt {
     /// The header `webhook-id`.
     pub message_id: String,
-    /// The type of a fact, or `webhook.test`, `webhook.feed_gone` or `webhook.feed_rewound`, which cannot be sent again.
+    /// The type of a fact, or `webhook.test`, `webhook.feed_gone` or `webhook.feed_rewound`, which cannot be sent
+    /// again.
     #[serde(rename = "type")]
     pub kind: String,
     pub at: String,

@@ -14,8 +14,8 @@ pub struct TestOrderList {
     /// Number of all test orders with valid tickets, also those that are not listed.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub total: u64,
-    /// The newest 200 orders of houses in test mode that were paid online and are not marked as tests: with live keys, or with any keys
-    /// before cluster version 8. They stay valid. Those of archived events are left out.
+    /// The newest 200 orders of houses in test mode that were paid online and are not marked as tests: with live keys,
+    /// or with any keys before cluster version 8. They stay valid. Those of archived events are left out.
     pub unmarked: Vec<TestOrderView>,
     /// Number of all such orders with valid tickets.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]

@@ -16,7 +16,8 @@ pub const ORDERS_PER_FILE_MAX: usize = 24;
 // Unknown parameters are ignored: programs may rely on that.
 #[derive(Clone, Default, Serialize, Deserialize, IntoParams)]
 pub struct TicketsFileQuery {
-    /// For staff: up to 23 further orders of the same house, separated by commas. Their tickets follow in the same file.
+    /// For staff: up to 23 further orders of the same house, separated by commas. Their tickets follow in the same
+    /// file.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub with: Option<String>,
 }
@@ -98,7 +99,8 @@ pub struct TicketView {
     pub days: Vec<Day>,
     /// Null if the event has no ticket types.
     pub ticket_type: Option<String>,
-    /// Whether the whole price of the ordinary `ticket_type` is waived. Show "Complimentary" instead of its name. Absent if not.
+    /// Whether the whole price of the ordinary `ticket_type` is waived. Show "Complimentary" instead of its name.
+    /// Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub complimentary: bool,
@@ -106,25 +108,28 @@ pub struct TicketView {
     pub status: Cow<'static, str>,
     /// When the ticket was used; null before, and for a buyer who has transferred it.
     pub used_at: Option<String>,
-    /// The content of the QR code, which can be verified offline. Like `short_code` and `token`, it is visible only to the holder, and
-    /// empty for a buyer who has transferred the ticket.
+    /// The content of the QR code, which can be verified offline. Like `short_code` and `token`, it is visible only to
+    /// the holder, and empty for a buyer who has transferred the ticket.
     pub code: String,
     /// The code to type if the QR code cannot be read.
     pub short_code: String,
-    /// When the holder gets the code, shortly before the event. Until then `code`, `short_code` and `token` are empty. Absent if the
-    /// holder has it.
+    /// When the holder gets the code, shortly before the event. Until then `code`, `short_code` and `token` are empty.
+    /// Absent if the holder has it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub delivered_at: Option<String>,
-    /// For a changing code: the parameters of the digits that follow it after a slash. Typed codes end with the same digits.
+    /// For a changing code: the parameters of the digits that follow it after a slash. Typed codes end with the same
+    /// digits.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub changing_code: Option<ChangingCode>,
     /// Whether only the ticket printed by the box office is valid. The codes are empty then.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub printed: bool,
-    /// How often the ticket got a new code. Codes with a lower revision are invalid. 0 for a buyer who has transferred it.
+    /// How often the ticket got a new code. Codes with a lower revision are invalid. 0 for a buyer who has transferred
+    /// it.
     #[schema(minimum = 0, maximum = 65535)]
     pub revision: u16,
-    /// A longer form of the code: signed JSON, which doors accept too. It is invalid once the ticket has a revision above 0.
+    /// A longer form of the code: signed JSON, which doors accept too. It is invalid once the ticket has a revision
+    /// above 0.
     pub token: String,
     /// The key that signed the token and the code.
     pub key_id: String,
@@ -137,8 +142,8 @@ pub struct TicketView {
     /// The credit that the order's buyer gets for a return. Absent if it is 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refund_credit: Option<Price>,
-    /// The box office has taken money for the order, and pays out that part of `refund` or `resale_refund` itself. Absent otherwise, and
-    /// without both.
+    /// The box office has taken money for the order, and pays out that part of `refund` or `resale_refund` itself.
+    /// Absent otherwise, and without both.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub paid_at_box_office: bool,
@@ -224,8 +229,8 @@ pub struct MadeOffer {
 pub struct Resale {
     /// When the listing ends if the ticket is not sold.
     pub until: String,
-    /// A buyer holds the seat until this time, and the listing cannot be removed before. Absent if the seat is available, and in a standing
-    /// section.
+    /// A buyer holds the seat until this time, and the listing cannot be removed before. Absent if the seat is
+    /// available, and in a standing section.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reserved_until: Option<String>,
 }
@@ -234,8 +239,8 @@ pub struct Resale {
 #[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 pub struct TicketHistoryEntry {
     pub at: String,
-    /// `bought`, `passed_on` for a transfer, `renewed` for a new code, `moved` for another seat, `entered`, `left`, `used_again`,
-    /// `returned` or `resold`. There can be others later.
+    /// `bought`, `passed_on` for a transfer, `renewed` for a new code, `moved` for another seat, `entered`, `left`,
+    /// `used_again`, `returned` or `resold`. There can be others later.
     #[serde(rename = "type")]
     pub kind: Cow<'static, str>,
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -95,14 +95,16 @@ pub struct PhaseView {
     pub ballot: Option<BallotTerms>,
     /// Whether people can join with an unverified email address.
     pub verify_at_turn: bool,
-    /// It sells a section until this part is taken: its share and those of the phases that open no later, or 100 without a share.
+    /// It sells a section until this part is taken: its share and those of the phases that open no later, or 100
+    /// without a share.
     #[schema(minimum = 0, maximum = 100)]
     pub ceiling_percent: u8,
     /// The seats of each night that the phase can sell now, in the order of `nights`.
     pub available: Vec<NightCount>,
 }
 
-/// `email`: the buyer signs in with the member's address. Otherwise `code` has the number, a space, and the surname or the postcode.
+/// `email`: the buyer signs in with the member's address. Otherwise `code` has the number, a space, and the surname or
+/// the postcode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum MemberCheck {
@@ -118,8 +120,8 @@ pub struct NightCount {
     pub seats: u64,
 }
 
-/// People can join while a phase is `scheduled`, and later ones queue behind them. A ballot is `registration_closed` between the
-/// closing of its roster and its opening.
+/// People can join while a phase is `scheduled`, and later ones queue behind them. A ballot is `registration_closed`
+/// between the closing of its roster and its opening.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum PhaseState {

@@ -46,7 +46,8 @@ pub struct VoucherRequest {
     #[serde(default)]
     #[schema(max_items = 5000)]
     pub seats: Vec<String>,
-    /// Maximum number of tickets for all codes together. By default the sum over the individual codes, or unlimited with a shared code.
+    /// Maximum number of tickets for all codes together. By default the sum over the individual codes, or unlimited
+    /// with a shared code.
     #[schema(minimum = 1, maximum = 4294967295i64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tickets: Option<u32>,
@@ -54,7 +55,8 @@ pub struct VoucherRequest {
     #[schema(minimum = 1, maximum = 65535)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tickets_each: Option<u16>,
-    /// Start of the presale, RFC 3339: from then on, holders can buy before the public sale and without the waiting room.
+    /// Start of the presale, RFC 3339: from then on, holders can buy before the public sale and without the waiting
+    /// room.
     #[schema(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub opens_at: Option<String>,
@@ -62,7 +64,8 @@ pub struct VoucherRequest {
     #[schema(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ends_at: Option<String>,
-    /// Also creates it for the other dates of the production. Each has its own individual codes and counts its own tickets.
+    /// Also creates it for the other dates of the production. Each has its own individual codes and counts its own
+    /// tickets.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub all_dates: bool,

@@ -8,8 +8,8 @@ use crate::schema::ToSchema;
 pub struct SandboxWebhookBody {
     /// The same for every repetition.
     pub id: String,
-    /// `authorized`, `captured`, `cancelled`, `refunded`, `declined`, `refund_failed`, `charged_back`, `dispute_won`, `bounced` or
-    /// `refunds_expired`.
+    /// `authorized`, `captured`, `cancelled`, `refunded`, `declined`, `refund_failed`, `charged_back`, `dispute_won`,
+    /// `bounced` or `refunds_expired`.
     pub r#type: String,
     /// Usher's order id.
     pub order: String,

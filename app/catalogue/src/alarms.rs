@@ -1,7 +1,8 @@
-//! The replicated part of the list of the shop's problems: each node's latest report, and for each kind its beginning and
-//! its latest email.
+//! The replicated part of the list of the shop's problems: each node's latest report, and for each kind its beginning
+//! and its latest email.
 //!
-//! A kind that returns within [`EPISODE_GAP_MS`] keeps its beginning, so the restart of a node, whose checks need a moment, changes nothing.
+//! A kind that returns within [`EPISODE_GAP_MS`] keeps its beginning, so the restart of a node, whose checks need a
+//! moment, changes nothing.
 
 use std::collections::{BTreeMap, BTreeSet};
 

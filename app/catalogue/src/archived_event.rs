@@ -1,4 +1,5 @@
-//! The catalogue's summary of an archived event: enough for lists and till sums, and for choosing the files that a report opens.
+//! The catalogue's summary of an archived event: enough for lists and till sums, and for choosing the files that a
+//! report opens.
 
 use std::collections::BTreeMap;
 
@@ -111,7 +112,8 @@ impl Contents {
         }
     }
 
-    /// As [`Totals::income`]: every posting that changes it moves money into or out of these accounts, and no other one does.
+    /// As [`Totals::income`]: every posting that changes it moves money into or out of these accounts, and no other one
+    /// does.
     pub fn income(&self) -> i128 {
         use Account::{Chargebacks, Credit, Fees, Sales};
         let sums = self.accounts.iter();

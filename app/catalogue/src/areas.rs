@@ -114,8 +114,8 @@ impl EventDetails {
         known.iter().cloned().map(Some).chain(added).collect()
     }
 
-    /// Takes places from the tier, area and days of a section, as a repair does in the plan. Otherwise the next change of an area would
-    /// put them on sale again.
+    /// Takes places from the tier, area and days of a section, as a repair does in the plan. Otherwise the next change
+    /// of an area would put them on sale again.
     pub(crate) fn lower_capacities(&mut self, section: SectionNo, places: u32) {
         let mut areas = self.areas.iter_mut();
         let Some(area) = areas.find(|area| area.sections().any(|it| it == section)) else {

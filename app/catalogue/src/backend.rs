@@ -68,8 +68,8 @@ pub enum BackendError {
     NoReplica(#[from] NoReplica),
 }
 
-/// This node cannot read a shard: it has no replica, or rebuilds its state after a panic. That says nothing about the shard's data,
-/// so no caller may take it for an empty result.
+/// This node cannot read a shard: it has no replica, or rebuilds its state after a panic. That says nothing about the
+/// shard's data, so no caller may take it for an empty result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("this node has no replica of shard {shard}")]
 pub struct NoReplica {
@@ -202,7 +202,8 @@ pub trait SaleBackend: Shards {
     fn has_disk_space(&self) -> bool;
 
     /// # Errors
-    /// All reasons why this node cannot serve buyers now: a group without a leader, an old replica, draining, and so on.
+    /// All reasons why this node cannot serve buyers now: a group without a leader, an old replica, draining, and so
+    /// on.
     fn ready(&self) -> Result<(), Vec<Missing>>;
 }
 
@@ -232,12 +233,12 @@ pub trait Backend: SaleBackend {
     /// The records of the local audit log whose details contain this text, oldest first.
     fn audit_records(&self, text: &str) -> Vec<AuditRecord>;
 
-    /// The numbers of a group's feed, from the oldest fact that is kept to the next fact that the local replica will add.
-    /// [`SYSTEM`] has a feed too. Empty for an unknown group.
+    /// The numbers of a group's feed, from the oldest fact that is kept to the next fact that the local replica will
+    /// add. [`SYSTEM`] has a feed too. Empty for an unknown group.
     fn feed_range(&self, group: ShardId) -> Range<u64>;
 
-    /// Consecutive facts of a group from number `from` on: at most `limit`, and at least one unless the local replica has not reached
-    /// `from`. It may wait for the disk, so callers set a deadline.
+    /// Consecutive facts of a group from number `from` on: at most `limit`, and at least one unless the local replica
+    /// has not reached `from`. It may wait for the disk, so callers set a deadline.
     fn read_feed(&self, group: ShardId, from: u64, limit: usize) -> BoxFuture<'_, Result<Vec<FeedLine>, FeedError>>;
 
     /// As [`Catalogue::awaits_reconciliation`], in the local replica.
@@ -265,14 +266,16 @@ pub trait Backend: SaleBackend {
         deadline: Duration,
     ) -> BoxFuture<'_, Result<Committed<CatalogueOutcome>, BackendError>>;
 
-    /// Proposes a change of the catalogue that follows from the state. Nobody has asked for it, so it is not in the audit log.
+    /// Proposes a change of the catalogue that follows from the state. Nobody has asked for it, so it is not in the
+    /// audit log.
     fn propose_own_change(
         &self,
         command: CatalogueCommand,
         deadline: Duration,
     ) -> BoxFuture<'_, Result<Committed<CatalogueOutcome>, BackendError>>;
 
-    /// Proposes a command to the people's store. If it is accepted, the same log entry adds `by` to the audit log, if given.
+    /// Proposes a command to the people's store. If it is accepted, the same log entry adds `by` to the audit log, if
+    /// given.
     fn propose_people(
         &self,
         by: Option<AuditEntry>,

@@ -1,7 +1,7 @@
 //! The port to the blob store: immutable files that are named by their hash and kept on every node (ADR 0096).
 //!
-//! A file is stored first, and then a command of the catalogue refers to it. Nodes fetch the files of [`Catalogue::blobs`] that they
-//! lack, and remove the others after a day.
+//! A file is stored first, and then a command of the catalogue refers to it. Nodes fetch the files of
+//! [`Catalogue::blobs`] that they lack, and remove the others after a day.
 
 use std::ops::Range;
 

@@ -1,7 +1,8 @@
 //! Named blocks: blocked seats with a purpose, such as "Press", and optionally a time at which they are released.
 //!
-//! The plan alone decides which seats are blocked, and shards know no names. A seat of a named block is blocked in the plan, and is in
-//! no other block. One command changes both, so a release frees exactly the seats that the block has at that version of the event.
+//! The plan alone decides which seats are blocked, and shards know no names. A seat of a named block is blocked in the
+//! plan, and is in no other block. One command changes both, so a release frees exactly the seats that the block has at
+//! that version of the event.
 
 use std::collections::BTreeSet;
 

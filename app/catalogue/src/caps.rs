@@ -1,4 +1,5 @@
-//! Use of the catalogue's caps, for metrics. Large tables are read in pages, so that the replica goes on applying entries.
+//! Use of the catalogue's caps, for metrics. Large tables are read in pages, so that the replica goes on applying
+//! entries.
 
 use std::collections::BTreeMap;
 use std::ops::Bound::{Excluded, Unbounded};
@@ -47,7 +48,8 @@ impl<Owner: Ord> Uses<Owner> {
 }
 
 impl Catalogue {
-    /// The caps of the catalogue. A cap of each house has the use of the fullest one. Keys that have expired at `now` do not count.
+    /// The caps of the catalogue. A cap of each house has the use of the fullest one. Keys that have expired at `now`
+    /// do not count.
     pub fn caps(read: Reader<'_, Self>, now: Timestamp) -> Vec<Cap> {
         let (mut caps, mut capacity, mut deleted) = (Vec::new(), Capacity::default(), 0);
         read(&mut |catalogue| {

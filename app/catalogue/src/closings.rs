@@ -1,8 +1,9 @@
 //! Closings of tills: what somebody of the box office has counted, beside what the cluster had recorded.
 //!
-//! A closing is never changed. Each house numbers its own from 1 without gaps. What a closing contains is what was recorded for the
-//! person in all, less what their earlier closings contain, so nothing is counted twice or left out, whatever the clocks of the nodes
-//! say. A command therefore names the person's latest closing, and of two at the same time the second is refused.
+//! A closing is never changed. Each house numbers its own from 1 without gaps. What a closing contains is what was
+//! recorded for the person in all, less what their earlier closings contain, so nothing is counted twice or left out,
+//! whatever the clocks of the nodes say. A command therefore names the person's latest closing, and of two at the same
+//! time the second is refused.
 //!
 //! A payment counts for the clerk who takes it and a refund for the one who pays it out, so the sums never shrink.
 //! Payments do not name their till, so a clerk closes one till before beginning at the next.

@@ -28,13 +28,15 @@ pub enum CatalogueCommand {
     CorrectEvent(Box<CorrectEvent>),
     /// Adds a piece of a hall plan or a picture.
     StorePiece(Piece),
-    /// Adds a document whose file is stored on a majority of the nodes, or a further owner of it. Has the acceptance of a last piece.
+    /// Adds a document whose file is stored on a majority of the nodes, or a further owner of it. Has the acceptance of
+    /// a last piece.
     RegisterDocument {
         document: DocumentId,
         file: DocumentFile,
         owner: u128,
     },
-    /// Drops the bytes of a document from the state, after its file is stored on three nodes. Has the acceptance of a last piece.
+    /// Drops the bytes of a document from the state, after its file is stored on three nodes. Has the acceptance of a
+    /// last piece.
     MoveDocument {
         document: DocumentId,
         file: DocumentFile,
@@ -43,7 +45,8 @@ pub enum CatalogueCommand {
     DeleteDocument {
         document: DocumentId,
     },
-    /// Ends a house's ownership of a document that the house does not use. The document is deleted unless other houses own or use it.
+    /// Ends a house's ownership of a document that the house does not use. The document is deleted unless other houses
+    /// own or use it.
     ReleaseDocument {
         document: DocumentId,
         house: HouseId,
@@ -67,7 +70,8 @@ pub enum CatalogueCommand {
         house: HouseId,
         content: Box<House>,
     },
-    /// Stores what somebody has counted in their till, if nobody has closed it since the closing `after`, which is 0 for the first.
+    /// Stores what somebody has counted in their till, if nobody has closed it since the closing `after`, which is 0
+    /// for the first.
     CloseTill {
         house: HouseId,
         after: u32,
@@ -104,7 +108,8 @@ pub enum CatalogueCommand {
     RecordDeliveries {
         reports: Vec<Report>,
     },
-    /// Records that the admins have an email about a subscription that has stopped. It has no effect on another revision.
+    /// Records that the admins have an email about a subscription that has stopped. It has no effect on another
+    /// revision.
     RecordWebhookReported {
         subscription: SubscriptionId,
         revision: u64,
@@ -116,12 +121,14 @@ pub enum CatalogueCommand {
         account: String,
         id: u128,
     },
-    /// Replaces a node's report of its shared settings. The payment accounts are adopted once all nodes report the same ones.
+    /// Replaces a node's report of its shared settings. The payment accounts are adopted once all nodes report the same
+    /// ones.
     ReportSettings {
         node: u64,
         report: crate::SettingsReport,
     },
-    /// Records that the account with this name in payments has a payment, so that another account cannot replace it unnoticed.
+    /// Records that the account with this name in payments has a payment, so that another account cannot replace it
+    /// unnoticed.
     RecordAccountPayment {
         account: String,
     },
@@ -130,7 +137,8 @@ pub enum CatalogueCommand {
         event: EventId,
         expectation: crate::Expectation,
     },
-    /// Replaces the problems that a node reports. `at` is the proposer's time. Has the acceptance of [`Self::ReportSettings`].
+    /// Replaces the problems that a node reports. `at` is the proposer's time. Has the acceptance of
+    /// [`Self::ReportSettings`].
     ReportAlarms {
         node: u64,
         alarms: Vec<crate::alarms::Alarm>,
@@ -141,13 +149,14 @@ pub enum CatalogueCommand {
         kinds: Vec<crate::alarms::AlarmKind>,
         at: Timestamp,
     },
-    /// Replaces the record of an event or a sale phase, but emails stay recorded. Has the acceptance of [`Self::ReportSettings`].
+    /// Replaces the record of an event or a sale phase, but emails stay recorded. Has the acceptance of
+    /// [`Self::ReportSettings`].
     RecordResaleWatch {
         event: EventId,
         watch: crate::ResaleWatch,
     },
-    /// Replaces the recipients of a settlement's daily email, if they are still `replaces`. Those who stay keep their progress. Has the
-    /// acceptance of [`Self::ReportSettings`], as the next one.
+    /// Replaces the recipients of a settlement's daily email, if they are still `replaces`. Those who stay keep their
+    /// progress. Has the acceptance of [`Self::ReportSettings`], as the next one.
     SetSettlementRecipients {
         scope: crate::settlement_mails::SettlementScope,
         replaces: Vec<ledger::BuyerId>,
@@ -179,14 +188,15 @@ pub enum CatalogueCommand {
     AddNode {
         node: u64,
         record: NodeRecord,
-        /// Number of shards in the node's configuration: the cluster's, or from [`ROLES`](crate::version::ROLES) on a lower one. A shard node
-        /// sends 0, which releases without roles reject.
+        /// Number of shards in the node's configuration: the cluster's, or from [`ROLES`](crate::version::ROLES) on a
+        /// lower one. A shard node sends 0, which releases without roles reject.
         shards: u16,
         /// The newest cluster version that the node's release supports.
         supports: u16,
     },
-    /// Registers an empty node like [`Self::AddNode`], but succeeds only once for an id, which proves that the id has no log
-    /// anywhere. A member with the same address is removed, and the node gets its place in every group (ADR 0108).
+    /// Registers an empty node like [`Self::AddNode`], but succeeds only once for an id, which proves that the id has
+    /// no log anywhere. A member with the same address is removed, and the node gets its place in every group (ADR
+    /// 0108).
     ClaimNode {
         node: u64,
         record: NodeRecord,
@@ -230,12 +240,13 @@ pub enum CatalogueCommand {
         replication: u8,
         groups: Vec<(u32, GroupPlacement)>,
     },
-    /// Lets events use the shards that are being added, if the last one has this number. Has the acceptance of [`Self::FixShards`].
+    /// Lets events use the shards that are being added, if the last one has this number. Has the acceptance of
+    /// [`Self::FixShards`].
     FinishNewShards {
         shards: u16,
     },
-    /// Lets a shard node close a replica, if the placement is still at version `expected`. The caller has checked that the node
-    /// has left the group.
+    /// Lets a shard node close a replica, if the placement is still at version `expected`. The caller has checked that
+    /// the node has left the group.
     ReleaseReplica {
         expected: u64,
         group: u32,
@@ -258,7 +269,8 @@ pub enum CatalogueCommand {
     BeginRepair {
         generation: crate::repairs::ShardGeneration,
         restore: crate::Restore,
-        /// A core node can have issued tickets that the founder's copy lacks. The sales with seats in the shard are paused.
+        /// A core node can have issued tickets that the founder's copy lacks. The sales with seats in the shard are
+        /// paused.
         may_lack_tickets: bool,
         at: Timestamp,
     },
@@ -303,7 +315,8 @@ pub struct ChangeDetails {
     pub is_announced: bool,
 }
 
-/// Replaces what people read about an event, its rules, and what [`EventPlan::corrects`](ledger::events::EventPlan::corrects) allows of its sections.
+/// Replaces what people read about an event, its rules, and what
+/// [`EventPlan::corrects`](ledger::events::EventPlan::corrects) allows of its sections.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CorrectEvent {
     pub change: ChangeDetails,

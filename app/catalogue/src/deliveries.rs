@@ -8,8 +8,8 @@ use super::Catalogue;
 use super::commands::CatalogueOutcome;
 use super::subscriptions::{NAME_BYTES_MAX, State, Subscription, SubscriptionId, UPDATED};
 
-/// Lines of a delivery log in each of three classes: delivered facts, failed facts, and other messages. A busy receiver's
-/// successes therefore do not evict its failures.
+/// Lines of a delivery log in each of three classes: delivered facts, failed facts, and other messages. A busy
+/// receiver's successes therefore do not evict its failures.
 pub const LOG_LINES_PER_CLASS: usize = 20;
 const CLASSES: usize = 3;
 
@@ -18,7 +18,8 @@ const CLASSES: usize = 3;
 pub struct FeedPosition {
     /// Fingerprint of the cluster that has numbered the facts.
     pub cluster: u64,
-    /// The next fact of each group, beginning with the system group. Shards that were added later are absent, and begin with 1.
+    /// The next fact of each group, beginning with the system group. Shards that were added later are absent, and begin
+    /// with 1.
     pub next: Vec<u64>,
 }
 

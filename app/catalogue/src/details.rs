@@ -16,7 +16,8 @@ pub(crate) fn over_at(start: Option<Timestamp>, end: Option<Timestamp>) -> Optio
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EventDetails {
-    /// The hall, whose sections are the first ones of the event, in the same order. `None` for an event with rectangular sections.
+    /// The hall, whose sections are the first ones of the event, in the same order. `None` for an event with
+    /// rectangular sections.
     pub chart: Option<DocumentId>,
     pub picture: Option<DocumentId>,
     pub starts_at: Option<Timestamp>,
@@ -64,20 +65,22 @@ pub struct EventDetails {
     pub tax: Option<Tax>,
     /// What stands on invoices of orders that were paid before a change, the oldest first.
     pub invoiced_before: Vec<InvoiceFacts>,
-    /// The name of the house, or else of the shop, when the event was created or changed last, for receipts that name no other seller.
-    /// Empty if that was below cluster version 6.
+    /// The name of the house, or else of the shop, when the event was created or changed last, for receipts that name
+    /// no other seller. Empty if that was below cluster version 6.
     pub shop_name: String,
     /// What the rules of the sale say as well. Since cluster version 4.
     pub after_sale: AfterSale,
     /// The end of returns that the organizer has set. Since cluster version 5, as the next two.
     pub returns_end_at: Option<Timestamp>,
-    /// Whether returns end by default when the doors open. Events that were created before version 5 allow them until they end.
+    /// Whether returns end by default when the doors open. Events that were created before version 5 allow them until
+    /// they end.
     pub returns_end_with_doors: bool,
     /// The deadlines of orders that were bought before a change, the oldest first.
     pub earlier_deadlines: Vec<ReturnDeadline>,
     /// Names of the fields that the latest announced change has changed.
     pub changed: Vec<String>,
-    /// The organizer's reason for the latest announced change, as plain text; empty without one. Since cluster version 7.
+    /// The organizer's reason for the latest announced change, as plain text; empty without one. Since cluster
+    /// version 7.
     pub change_reason: String,
     /// The oldest first. Since cluster version 8, as the next one.
     pub earlier_facts: Vec<super::EarlierFacts>,
@@ -85,8 +88,9 @@ pub struct EventDetails {
     pub has_reminder: bool,
     /// The organizer's reason for the cancellation, as plain text; empty without one. Since cluster version 8.
     pub cancel_reason: String,
-    /// Whether only the box office can change names after the purchase, and all buyers get their ticket codes only shortly before the
-    /// doors open. The rest of the protection is in `questions` and `after_sale`. Since cluster version 8.
+    /// Whether only the box office can change names after the purchase, and all buyers get their ticket codes only
+    /// shortly before the doors open. The rest of the protection is in `questions` and `after_sale`. Since cluster
+    /// version 8.
     pub has_resale_protection: bool,
     /// See [`crate::EventRecord::production`]. Since cluster version 5.
     pub production: Option<ProductionId>,
@@ -128,7 +132,8 @@ pub struct TicketType {
     pub is_companion: bool,
     /// No longer sold; its tickets stay valid. Since cluster version 5, as the next one.
     pub is_retired: bool,
-    /// The ordinary type of an event that was published without types. Invoices leave its name out, so that issued ones do not change.
+    /// The ordinary type of an event that was published without types. Invoices leave its name out, so that issued ones
+    /// do not change.
     pub is_named_later: bool,
     /// The sections in which it is not sold, sorted. Since cluster version 6, as the next one.
     pub excluded: Vec<SectionNo>,
@@ -156,7 +161,8 @@ pub struct ReturnDeadline {
     /// When it was replaced.
     pub until: Timestamp,
     pub allows_returns: bool,
-    /// The time that the organizer had set. It moves with a rescheduled event. `None`: the default, by the event's present times.
+    /// The time that the organizer had set. It moves with a rescheduled event. `None`: the default, by the event's
+    /// present times.
     pub end: Option<Timestamp>,
 }
 
@@ -222,8 +228,8 @@ impl EventDetails {
         self.order_questions().next().is_some()
     }
 
-    /// When tickets are no longer sold online: when the event begins or its last day ends, unless the organizer says otherwise. A sale that opens later
-    /// than that has no end.
+    /// When tickets are no longer sold online: when the event begins or its last day ends, unless the organizer says
+    /// otherwise. A sale that opens later than that has no end.
     pub fn sale_end(&self, opens_at: Timestamp) -> Option<Timestamp> {
         let default = self.days.last().map(|day| day.ends_at).or(self.starts_at);
         self.sale_ends_at.or(default.filter(|end| *end > opens_at))
@@ -234,7 +240,8 @@ impl EventDetails {
         over_at(self.starts_at, self.ends_at)
     }
 
-    /// When tickets that are bought now can no longer be returned. `None` if the event has no date and the organizer has set no end.
+    /// When tickets that are bought now can no longer be returned. `None` if the event has no date and the organizer
+    /// has set no end.
     pub fn returns_end(&self) -> Option<Timestamp> {
         self.chosen_returns_end().or(self.default_returns_end())
     }
@@ -295,8 +302,8 @@ impl EventDetails {
         doors.map(|door| door.name.clone())
     }
 
-    /// Without a door time, doors open a day before the start. That suits every event, also one after midnight, and a scanner that is
-    /// tried earlier uses up no ticket.
+    /// Without a door time, doors open a day before the start. That suits every event, also one after midnight, and a
+    /// scanner that is tried earlier uses up no ticket.
     pub fn door_plan(&self) -> DoorPlan<'_> {
         const DAY_MS: u64 = 24 * 3_600_000;
         let day_before = |start: Timestamp| Timestamp(start.0.saturating_sub(DAY_MS));

@@ -65,7 +65,8 @@ impl Catalogue {
         unarchived.iter().copied().chain(also_archived)
     }
 
-    /// The documents that every node keeps in memory: the hall plans that count towards the caps, and the logos of houses.
+    /// The documents that every node keeps in memory: the hall plans that count towards the caps, and the logos of
+    /// houses.
     pub fn resident_documents(&self) -> BTreeSet<DocumentId> {
         let unarchived = self.documents.unarchived.iter().copied();
         let is_resident = |id: &DocumentId| {

@@ -1,4 +1,5 @@
-//! Documents as files of the blob store, from [`version::DOCUMENT_FILES`](crate::version::DOCUMENT_FILES) on (ADR 0096).
+//! Documents as files of the blob store, from [`version::DOCUMENT_FILES`](crate::version::DOCUMENT_FILES) on (ADR
+//! 0096).
 //!
 //! The proposer stores the file first. The catalogue keeps what pages and lists need to know without reading it.
 

@@ -3,9 +3,9 @@
 //! A document never changes, and its id is the beginning of its SHA-256. From cluster version 5 on it is a file: see
 //! `document_files`.
 //!
-//! Below that version its bytes are part of the state. It is larger than a log entry may be, so it is uploaded in pieces, in order.
-//! Nothing can refer to it before it is complete and has the right hash. Unfinished uploads are few: a new one replaces the oldest of
-//! the house that has the most.
+//! Below that version its bytes are part of the state. It is larger than a log entry may be, so it is uploaded in
+//! pieces, in order. Nothing can refer to it before it is complete and has the right hash. Unfinished uploads are few:
+//! a new one replaces the oldest of the house that has the most.
 //!
 //! Every house that uploads a document owns it. It is deleted when the last owner releases it.
 

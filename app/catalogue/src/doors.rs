@@ -15,8 +15,8 @@ pub struct DoorRules {
     pub from: Option<Timestamp>,
     /// When the door closes. `None`: never.
     pub until: Option<Timestamp>,
-    /// Whether the door also refuses the sections that no rule names. Never with empty `sections`. Rules from below cluster
-    /// version 6 admit those.
+    /// Whether the door also refuses the sections that no rule names. Never with empty `sections`. Rules from below
+    /// cluster version 6 admit those.
     pub is_exclusive: bool,
 }
 
@@ -40,8 +40,8 @@ pub enum DoorRefusal {
 }
 
 impl DoorPlan<'_> {
-    /// Whether `door` refuses people with seats in a part of the hall at this time. `parts` are the part's names; none if it is not
-    /// known.
+    /// Whether `door` refuses people with seats in a part of the hall at this time. `parts` are the part's names; none
+    /// if it is not known.
     pub fn refusal(&self, door: &str, parts: &[String], now: Timestamp) -> Option<DoorRefusal> {
         let opens_at = |rules: &DoorRules| rules.from.or(self.opens_at);
         let is_open = |rules: &&DoorRules| {

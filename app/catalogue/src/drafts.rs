@@ -1,7 +1,8 @@
 //! Drafts of events: what an organizer has written down and not published yet.
 //!
-//! A draft belongs to one organizer. Its body is the beginning of a request that creates an event; the catalogue does not read it.
-//! Every change names the revision on which it is based, so that two people who edit a draft do not overwrite each other.
+//! A draft belongs to one organizer. Its body is the beginning of a request that creates an event; the catalogue does
+//! not read it. Every change names the revision on which it is based, so that two people who edit a draft do not
+//! overwrite each other.
 //!
 //! A draft is not a state of an event: every list, feed, limit and shard would have to leave it out, and it has no
 //! valid plan. In a browser, colleagues could not continue it. Publishing uses the ordinary creation of events, so the

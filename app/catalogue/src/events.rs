@@ -55,8 +55,8 @@ impl Catalogue {
         })
     }
 
-    /// Whether another date of the event's production begins at the same time in the same hall, and is not cancelled. Both would sell
-    /// the same seats.
+    /// Whether another date of the event's production begins at the same time in the same hall, and is not cancelled.
+    /// Both would sell the same seats.
     pub fn has_same_date(&self, event: EventId, venue: &str, details: &EventDetails) -> bool {
         let production = details.production.unwrap_or(ProductionId(event.0));
         let is_same = |other: &Arc<EventRecord>| {
@@ -293,7 +293,8 @@ impl Catalogue {
             sections: sections.clone(),
         };
         let is_repetition = follows(before.version, change.expected) && plan == *before;
-        // Below this version, a correction with unchanged details overwrites a concurrent change and keeps its version number.
+        // Below this version, a correction with unchanged details overwrites a concurrent change and keeps its version
+        // number.
         if !is_repetition && before.version != change.expected && self.version() >= version::CORRECTIONS_CONFLICT {
             let version = before.version;
             return Err(CatalogueRejection::VersionConflict { version });
@@ -374,8 +375,8 @@ pub(super) fn numbered_seats(record: &EventRecord) -> u64 {
     seated.map(|section| u64::from(section.layout.capacity())).sum()
 }
 
-/// Whether `record` comes from the request that created `known`, by the rules before corrections. Rules are not compared, because
-/// they may have changed since; the request's hash covers them.
+/// Whether `record` comes from the request that created `known`, by the rules before corrections. Rules are not
+/// compared, because they may have changed since; the request's hash covers them.
 fn is_repetition(known: &EventRecord, record: &EventRecord) -> bool {
     (known.request_hash.is_none() || known.request_hash == record.request_hash)
         && known.name == record.name

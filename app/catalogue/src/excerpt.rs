@@ -11,8 +11,8 @@ use people::HouseId;
 use crate::{Catalogue, DocumentId, EventRecord};
 
 impl Catalogue {
-    /// The number of shards, the cluster version, the nodes, the restores, whether the shop is closed, and the payment accounts if
-    /// the pages depend on them.
+    /// The number of shards, the cluster version, the nodes, the restores, whether the shop is closed, and the payment
+    /// accounts if the pages depend on them.
     #[must_use]
     pub fn cluster_excerpt(&self) -> Self {
         Self {

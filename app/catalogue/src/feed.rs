@@ -1,6 +1,7 @@
 //! Facts of the feed as the application reads them (P12, ADR 0091).
 //!
-//! A shard's facts are the changes of its ledger. The system group's facts are the records of the audit log, with their numbers.
+//! A shard's facts are the changes of its ledger. The system group's facts are the records of the audit log, with their
+//! numbers.
 
 use bytes::Bytes;
 use ledger::events::Sale;

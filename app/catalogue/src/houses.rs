@@ -1,6 +1,7 @@
 //! Organizer profile of a house. Its members are in the people's store ([`people::People::members`]).
 //!
-//! Every change names the revision on which it is based, so that two people who edit a house do not overwrite each other.
+//! Every change names the revision on which it is based, so that two people who edit a house do not overwrite each
+//! other.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -57,8 +58,8 @@ pub struct House {
     pub tracking_links: Vec<String>,
     /// Markdown at the end of emails about the house's events. Since cluster version 6.
     pub email_text: String,
-    /// The colour with which the logo meets its background, as in `#ffffff`. Empty if it has a background of its own, or was not
-    /// measured. Since cluster version 6.
+    /// The colour with which the logo meets its background, as in `#ffffff`. Empty if it has a background of its own,
+    /// or was not measured. Since cluster version 6.
     pub logo_colour: String,
 }
 

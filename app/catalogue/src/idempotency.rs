@@ -1,7 +1,7 @@
 //! Idempotency keys of the HTTP API, each bound to the request that used it first (ADR 0085).
 //!
-//! The store holds keyed hashes only. A full store drops the oldest key and never rejects a new one; a caller who has used up their
-//! share drops their own.
+//! The store holds keyed hashes only. A full store drops the oldest key and never rejects a new one; a caller who has
+//! used up their share drops their own.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,7 +1,7 @@
 //! The seats and places that the valid tickets of another system occupy.
 //!
-//! Shards do not know them. The plan blocks these seats, and has each capacity without these places. Requests, copies and the details of
-//! areas and days have the full capacities.
+//! Shards do not know them. The plan blocks these seats, and has each capacity without these places. Requests, copies
+//! and the details of areas and days have the full capacities.
 
 use ledger::events::{Layout, SectionPlan};
 use ledger::{SeatNo, SectionNo};

@@ -9,8 +9,8 @@ use ledger::{EventId, ShardId, Timestamp};
 use crate::{Catalogue, EventRecord, version};
 
 impl Catalogue {
-    /// The shards of a live or an archived event; `None` for other events. An event that is older than [`version::ROLES`] is in all
-    /// shards that existed then.
+    /// The shards of a live or an archived event; `None` for other events. An event that is older than
+    /// [`version::ROLES`] is in all shards that existed then.
     pub fn shards_of(&self, event: EventId) -> Option<BTreeSet<ShardId>> {
         let Some(record) = self.events.get(&event) else {
             let archived = self.archive.event(event)?;
@@ -76,7 +76,8 @@ impl Catalogue {
         places
     }
 
-    /// A shard may have installed an event whose confirmation was lost. Without an entry, that copy would never be updated or archived.
+    /// A shard may have installed an event whose confirmation was lost. Without an entry, that copy would never be
+    /// updated or archived.
     pub(crate) fn keep_events_in_all_shards(&mut self) {
         for event in self.events.keys() {
             for shard in (1..=self.shards).map(ShardId) {

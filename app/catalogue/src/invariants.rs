@@ -1,4 +1,5 @@
-//! Invariants of the catalogue: conditions that hold after every command, in a catalogue that began at cluster version 4 or later.
+//! Invariants of the catalogue: conditions that hold after every command, in a catalogue that began at cluster version
+//! 4 or later.
 
 use cluster::SYSTEM_GROUP;
 use cluster::members::NODES_MAX;

@@ -110,7 +110,8 @@ pub use self::tax::{Fee, InvoiceFacts, InvoicedArea, Seller, Tax, TaxRate};
 pub use self::tours::{AccessFile, ListKind, MemberCheck, PhaseAccess};
 pub use self::translations::{TranslatedText, Translation};
 
-/// Private parts that `app/catalogue/tests/documents.rs` tests on their own. Inline tests would make cargo compile this crate twice.
+/// Private parts that `app/catalogue/tests/documents.rs` tests on their own. Inline tests would make cargo compile this
+/// crate twice.
 #[doc(hidden)]
 pub mod parts {
     pub use crate::document_caps::house_bytes_max;
@@ -438,8 +439,8 @@ impl Catalogue {
         self.deleted.contains(&event)
     }
 
-    /// The registry and the founders of generations are cleared because they describe the nodes of the cluster that was backed up. The
-    /// placement reconciler registers the nodes of this cluster instead.
+    /// The registry and the founders of generations are cleared because they describe the nodes of the cluster that was
+    /// backed up. The placement reconciler registers the nodes of this cluster instead.
     fn set_origin_cluster(&mut self, origin_cluster_id: u128) -> CatalogueOutcome {
         if *self.origin_cluster_id.get_or_insert(origin_cluster_id) != origin_cluster_id {
             return Err(CatalogueRejection::OriginClusterIsFixed);

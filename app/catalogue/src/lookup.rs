@@ -1,4 +1,5 @@
-//! The questions about one buyer that the routes of a sale ask a shard. A front node sends them to a core node (ADR 0100).
+//! The questions about one buyer that the routes of a sale ask a shard. A front node sends them to a core node (ADR
+//! 0100).
 
 use ledger::quotas::Claimant;
 use ledger::{BuyerId, EventId, Ledger, OrderId};
@@ -10,8 +11,8 @@ pub enum Lookup {
     RosterIndex { event: EventId, buyer: BuyerId },
     /// When the turn ends in which the buyer has reserved seats, in ms since the Unix epoch.
     TurnEnd { event: EventId, buyer: BuyerId },
-    /// The deadline of an order that belongs to the buyer and is not closed, in ms since the Unix epoch. Orders of the box office are
-    /// left out, because only the people's store knows whether their address was corrected.
+    /// The deadline of an order that belongs to the buyer and is not closed, in ms since the Unix epoch. Orders of the
+    /// box office are left out, because only the people's store knows whether their address was corrected.
     OpenOrder { order: OrderId, buyer: BuyerId },
     /// The buyer's claimed home shard, at any night of the event's tour.
     Home { event: EventId, buyer: BuyerId },

@@ -1,7 +1,7 @@
 //! The cluster version that each command needs (ADR 0015).
 //!
-//! A command needs the newest version among its kind and the fields that it sets. Each kind has one arm and each field one row, so their
-//! order does not matter.
+//! A command needs the newest version among its kind and the fields that it sets. Each kind has one arm and each field
+//! one row, so their order does not matter.
 
 use cluster::members::NodeRole;
 use ledger::events::{EventPlan, EventRules, Layout, Sale};

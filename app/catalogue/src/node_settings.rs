@@ -14,7 +14,8 @@ pub const SETTINGS_BYTES_MAX: usize = 256 << 10;
 /// Whether the keys of a payment account move money.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum AccountMode {
-    /// The provider has no modes, or the settings do not show the mode. Also all accounts below [`crate::version::TEST_PAYMENTS`].
+    /// The provider has no modes, or the settings do not show the mode. Also all accounts below
+    /// [`crate::version::TEST_PAYMENTS`].
     #[default]
     Unstated,
     Test,

@@ -1,5 +1,5 @@
-//! Commands about nodes: registration, and the state that operators request. A rejected command changes nothing, and its text
-//! tells the operator what to do instead.
+//! Commands about nodes: registration, and the state that operators request. A rejected command changes nothing, and
+//! its text tells the operator what to do instead.
 
 use cluster::SYSTEM_GROUP;
 use cluster::members::{ADDRESS_BYTES_MAX, NODES_MAX, NodeRecord, NodeRole, NodeState, ZONE_BYTES_MAX};

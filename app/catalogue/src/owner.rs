@@ -1,6 +1,7 @@
 //! The house that owns the shop: the one that the setup of `usher serve` has founded.
 //!
-//! The setup of every release has left the founder's id in the audit log. The catalogue copies it before newer records evict it.
+//! The setup of every release has left the founder's id in the audit log. The catalogue copies it before newer records
+//! evict it.
 
 use people::HouseId;
 

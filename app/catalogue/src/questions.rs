@@ -1,5 +1,5 @@
-//! Questions for ticket holders: their names, and the organizer's own questions. The answers are personal data and belong to the
-//! people's store.
+//! Questions for ticket holders: their names, and the organizer's own questions. The answers are personal data and
+//! belong to the people's store.
 
 /// A question at the checkout.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -38,8 +38,8 @@ impl EventRecord {
         }
     }
 
-    /// Sort key of a section with this tier and price; the smallest is best. In a hall plan the dearest seats are the best, also after
-    /// prices were corrected, which leaves tiers as they are.
+    /// Sort key of a section with this tier and price; the smallest is best. In a hall plan the dearest seats are the
+    /// best, also after prices were corrected, which leaves tiers as they are.
     pub fn seat_rank(&self, tier: u16, price: Money) -> (u64, u64) {
         match self.details.chart {
             Some(_) => (u64::MAX - price.0, tier.into()),
@@ -110,19 +110,19 @@ pub struct KeyRecord {
     /// `None`: the key does not expire.
     pub expires_at: Option<Timestamp>,
     pub revoked_at: Option<Timestamp>,
-    /// The member of the house who has made a scanner's setup code. The key works only while that member runs the doors. `None`
-    /// for other keys, for scanners of operators, and below cluster version 5.
+    /// The member of the house who has made a scanner's setup code. The key works only while that member runs the
+    /// doors. `None` for other keys, for scanners of operators, and below cluster version 5.
     pub set_up_by: Option<BuyerId>,
     /// Time of a scanner's latest recorded request. `None` before the first one, and for other keys.
     pub last_contact_at: Option<Timestamp>,
-    /// The existing house for which an organizer's key acts. `None`: the keys of one name have a house of their own. Since cluster
-    /// version 7.
+    /// The existing house for which an organizer's key acts. `None`: the keys of one name have a house of their own.
+    /// Since cluster version 7.
     pub house: Option<HouseId>,
-    /// The API key that has made a scanner's setup code, or has taken the scanner over. The scanner works only while that key is
-    /// valid. Since cluster version 8.
+    /// The API key that has made a scanner's setup code, or has taken the scanner over. The scanner works only while
+    /// that key is valid. Since cluster version 8.
     pub set_up_by_key: Option<KeyId>,
-    /// The key whose webhooks and scanners this one has taken over at its creation, unless it was revoked by then. Since cluster
-    /// version 8.
+    /// The key whose webhooks and scanners this one has taken over at its creation, unless it was revoked by then.
+    /// Since cluster version 8.
     pub replaces: Option<KeyId>,
 }
 

@@ -1,4 +1,5 @@
-//! Index of the live events by production, tour and title, with which a page finds the events related to one without reading all.
+//! Index of the live events by production, tour and title, with which a page finds the events related to one without
+//! reading all.
 //!
 //! The index is derived from the events, so snapshots lack it.
 
@@ -57,8 +58,9 @@ impl Catalogue {
         self.related(Relation::Production(id.0))
     }
 
-    /// The live dates of an event's production, including the event. If it has no other one, the events of its house that have the same
-    /// name and have joined no production count as its dates, because series of earlier releases have nothing else in common.
+    /// The live dates of an event's production, including the event. If it has no other one, the events of its house
+    /// that have the same name and have joined no production count as its dates, because series of earlier releases
+    /// have nothing else in common.
     pub fn dates_of(&self, record: &EventRecord) -> Vec<Arc<EventRecord>> {
         let dates = Vec::from_iter(self.production(record.production()).cloned());
         let is_alone = dates.iter().all(|it| it.plan.event == record.plan.event);

@@ -1,4 +1,5 @@
-//! Repairs of shards that have lost their voters (ADR 0117): the generation of each, and what the latest repair has found.
+//! Repairs of shards that have lost their voters (ADR 0117): the generation of each, and what the latest repair has
+//! found.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -44,8 +45,8 @@ pub struct Repairs {
     pub is_running: bool,
     /// Of the latest repair, oldest first.
     pub findings: Vec<String>,
-    /// Events that a repair has paused, until they are resumed. Their box office sells nothing, and resuming does not open their sale
-    /// early. A closed sale stays closed. Below [`REPAIR_PAUSES`], only scheduled sales are added.
+    /// Events that a repair has paused, until they are resumed. Their box office sells nothing, and resuming does not
+    /// open their sale early. A closed sale stays closed. Below [`REPAIR_PAUSES`], only scheduled sales are added.
     pub paused: BTreeSet<EventId>,
 }
 

@@ -1,7 +1,7 @@
 //! Progress of the automatic fraud review of each event, and the emails about resellers that its house has got.
 //!
-//! The leader of the system group writes these records, so every node shows the same alert, and the next leader repeats no email. They
-//! name no order and no person, and end when the event is deleted or archived.
+//! The leader of the system group writes these records, so every node shows the same alert, and the next leader repeats
+//! no email. They name no order and no person, and end when the event is deleted or archived.
 
 use ledger::EventId;
 

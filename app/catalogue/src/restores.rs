@@ -1,5 +1,5 @@
-//! Restores from backups, and recoveries. Both lose the newest changes of the old cluster, although buyers and the payment provider
-//! have seen their effects.
+//! Restores from backups, and recoveries. Both lose the newest changes of the old cluster, although buyers and the
+//! payment provider have seen their effects.
 
 use ledger::{ShardId, Timestamp};
 
@@ -25,13 +25,14 @@ pub const HOLD_RETURNS_ACTION: &str = "cluster.hold_lost_payments";
 /// Action in the audit log: the restored shop was resumed, and the payments of lost orders are returned.
 pub const RELEASE_RETURNS_ACTION: &str = "cluster.return_lost_payments";
 
-/// The details of the record [`RECONCILE_ACCOUNT_ACTION`]. `restores` is the number of [`Catalogue::restores`] before the account's list
-/// was read, so that the record does not count for a later loss.
+/// The details of the record [`RECONCILE_ACCOUNT_ACTION`]. `restores` is the number of [`Catalogue::restores`] before
+/// the account's list was read, so that the record does not count for a later loss.
 pub fn about_reconciled_account(name: &str, restores: usize) -> String {
     format!("account {name}, after restore or repair {restores}")
 }
 
-/// The start of a new series of document numbers. The old cluster may have issued further numbers of the earlier series.
+/// The start of a new series of document numbers. The old cluster may have issued further numbers of the earlier
+/// series.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Restore {
     /// Hash of the new cluster's id.
@@ -59,8 +60,8 @@ impl Catalogue {
         &self.restores
     }
 
-    /// Whether the provider may have returned money that the restored ledgers do not know. Refunds wait then, except those of
-    /// payments whose [account is reconciled](Self::is_account_reconciled).
+    /// Whether the provider may have returned money that the restored ledgers do not know. Refunds wait then, except
+    /// those of payments whose [account is reconciled](Self::is_account_reconciled).
     pub fn awaits_reconciliation(&self) -> bool {
         if self.version() >= version::RESTORES {
             return self.is_unreconciled;
@@ -68,8 +69,8 @@ impl Catalogue {
         self.version() >= ledger::version::FOREIGN_REFUNDS_COUNTED && self.audit_log_ends_unreconciled()
     }
 
-    /// Whether the ledgers have all money that the provider has returned at this account. If newer records evict the account's own from
-    /// the audit log, it is reconciled again.
+    /// Whether the ledgers have all money that the provider has returned at this account. If newer records evict the
+    /// account's own from the audit log, it is reconciled again.
     pub fn is_account_reconciled(&self, name: &str) -> bool {
         if !self.awaits_reconciliation() {
             return true;
@@ -79,8 +80,9 @@ impl Catalogue {
         entries.any(|it| it.action == RECONCILE_ACCOUNT_ACTION && it.about == about)
     }
 
-    /// Whether the cluster was restored, and has not been resumed yet. Until then it may be a copy for a test, so it sells, sends and
-    /// refunds nothing. A restore raises the version first; one by an earlier release has not closed the shop.
+    /// Whether the cluster was restored, and has not been resumed yet. Until then it may be a copy for a test, so it
+    /// sells, sends and refunds nothing. A restore raises the version first; one by an earlier release has not closed
+    /// the shop.
     pub fn is_closed(&self) -> bool {
         self.holds_returns && self.version() >= version::REFUND_FACTS
     }

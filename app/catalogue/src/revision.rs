@@ -13,8 +13,8 @@ impl PartialEq for Revision {
 }
 
 impl Catalogue {
-    /// Changes with the cluster version, events, their installations, houses, documents and the archive. It begins again when the
-    /// replica is restored from a snapshot.
+    /// Changes with the cluster version, events, their installations, houses, documents and the archive. It begins
+    /// again when the replica is restored from a snapshot.
     pub fn revision(&self) -> u64 {
         self.revision.0
     }

@@ -1,7 +1,7 @@
 //! Limits for the keys of scanners: a share for each member and each house (ADR 0013).
 //!
-//! A setup code works once because its key's id is taken. The key is therefore kept until the code has expired, also after a
-//! revocation: otherwise the same code would create it again.
+//! A setup code works once because its key's id is taken. The key is therefore kept until the code has expired, also
+//! after a revocation: otherwise the same code would create it again.
 
 use ledger::Timestamp;
 use people::HouseId;

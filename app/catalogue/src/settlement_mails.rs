@@ -1,7 +1,7 @@
 //! Recipients of the daily email with the settlement of an event or a tour, and the latest morning that each has got.
 //!
-//! A recipient is removed with their last email, or at their own request. Otherwise the list ends when its event, or the last member of
-//! its tour, is deleted or archived.
+//! A recipient is removed with their last email, or at their own request. Otherwise the list ends when its event, or
+//! the last member of its tour, is deleted or archived.
 
 use std::collections::BTreeSet;
 

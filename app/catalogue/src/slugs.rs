@@ -1,9 +1,10 @@
 //! Slugs: the readable names of events in the paths of their pages, as in `/e/hamlet`.
 //!
-//! A slug belongs to at most one event of the cluster, live or archived. The index is derived from the events, so snapshots lack it.
+//! A slug belongs to at most one event of the cluster, live or archived. The index is derived from the events, so
+//! snapshots lack it.
 //!
-//! A slug that its event loses, by a deletion or by becoming unlisted, is *retired*: it stays with the house, so that a printed link does
-//! not lead to the event of another organizer.
+//! A slug that its event loses, by a deletion or by becoming unlisted, is *retired*: it stays with the house, so that a
+//! printed link does not lead to the event of another organizer.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,7 +1,8 @@
 //! Subscriptions of houses to the feed, for outgoing webhooks (ADR 0092).
 //!
-//! Every change of the settings or of the position by a member starts a new revision. The sender's reports move the position only
-//! within the revision that they name, and only forwards, so a late report cannot undo a replay or skip facts of a new filter.
+//! Every change of the settings or of the position by a member starts a new revision. The sender's reports move the
+//! position only within the revision that they name, and only forwards, so a late report cannot undo a replay or skip
+//! facts of a new filter.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -67,7 +68,8 @@ pub enum State {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Admin {
     pub person: BuyerId,
-    /// Whether an operator had made the person an organizer. Keys and the staff of identity providers have no such record.
+    /// Whether an operator had made the person an organizer. Keys and the staff of identity providers have no such
+    /// record.
     pub is_staff: bool,
 }
 

@@ -1,4 +1,5 @@
-//! Tours: the checks of a new night or phase, and the rules that the members of a tour derive from each other (ADR 0136).
+//! Tours: the checks of a new night or phase, and the rules that the members of a tour derive from each other (ADR
+//! 0136).
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -103,8 +104,8 @@ impl Catalogue {
         }
     }
 
-    /// Brings the members of a tour in line after a command about `changed`, which was `before`. A member whose rules change
-    /// gets a new version, unless the command has given it one.
+    /// Brings the members of a tour in line after a command about `changed`, which was `before`. A member whose rules
+    /// change gets a new version, unless the command has given it one.
     pub(super) fn follow_tour(&mut self, changed: EventId, before: Option<&EventPlan>) {
         let after = self.event(changed).map(|it| &it.plan);
         let Some(plan) = after.or(before).filter(|it| it.rules.tour.is_some()) else {
@@ -115,8 +116,8 @@ impl Catalogue {
             .iter()
             .filter(|it| !it.plan.is_phase() && it.plan.event != changed);
         let limit = |plan: &EventPlan| plan.rules.buyer_seats_max;
-        // A changed limit per person holds for all nights. A new member takes over that of the newest night, because an older one
-        // may have been in the archive during a change.
+        // A changed limit per person holds for all nights. A new member takes over that of the newest night, because an
+        // older one may have been in the archive during a change.
         let seats_max = match before {
             None => nights.max_by_key(|it| it.created_at).map(|it| limit(&it.plan)),
             Some(before) => after.map(limit).filter(|it| *it != limit(before)),

@@ -9,11 +9,30 @@
 //!
 //! - Version 1 (since 0.1): all commands that are not listed below.
 //! - Version 2 (since 0.2): raising the version; keys of the HTTP API; the audit log.
-//! - Version 3 (since 0.2): deleting and cancelling events; limits for all events of an organizer and of the cluster; the people's store; payments that wait for their buyer; refunds of single tickets; hall plans, descriptions of events, ticket types, mails about orders.
-//! - Version 4 (since 0.3): name, place and time of an event before they were changed, when it ends and when its sale does; refunds that fail or are made later; money that people return at the payment provider; payments for an expected price; networks that ask for codes, and longer codes; owners of hall plans and pictures, and longer names in plans; passkeys; where the best seats of a section are; scans of tickets, new codes for them, and rules of doors; events at which no single seat is left; drafts of events; questions to holders of tickets; corrected prices and seats; vouchers; the counter, its notes, reminders and closings; letters; houses; numbers, tax and company addresses of invoices; standby lists; other seats and holders for tickets; credit; split orders.
-//! - Version 5 (since 0.4): resets of clocks; another buyer for an order; tickets that are accepted together; keyed codes; scanners of members; shares of houses; idempotency keys; the end of returns; questions per order; productions; added and retired ticket types; passkey sessions; customers of orders; seller and tax of houses; documents as files; webhooks; the archive; shard nodes and added shards; session tokens with HMAC; claimed homes and transactions across shards; replaced and moved nodes.
-//! - Version 6 (since 0.5): comparisons of replicas; repairs of lost shards; losses that follow exchanges; earlier logos of houses, and the shop's name on receipts; shares of houses in the people's store; exclusive doors; renewed, shortened and handed over reservations; facts about corrections; encrypted URLs and admins of webhooks; erasure of single customers; queues of sign-in codes, and one sender of all emails; tours and sale phases; named blocks of seats; cashiers.
-//! - Version 7 (since 0.6): suspended payments; the provider's ids of refunds; reversed bank transfers; stored webhooks; column mappings of bank statements; erasure of groups of bank records; reasons for postponements; reported settings and recorded payment accounts; lost payments that wait for an operator; marks of rollbacks, and lost draws.
+//! - Version 3 (since 0.2): deleting and cancelling events; limits for all events of an organizer and of the cluster;
+//!   the people's store; payments that wait for their buyer; refunds of single tickets; hall plans, descriptions of
+//!   events, ticket types, mails about orders.
+//! - Version 4 (since 0.3): name, place and time of an event before they were changed, when it ends and when its sale
+//!   does; refunds that fail or are made later; money that people return at the payment provider; payments for an
+//!   expected price; networks that ask for codes, and longer codes; owners of hall plans and pictures, and longer names
+//!   in plans; passkeys; where the best seats of a section are; scans of tickets, new codes for them, and rules of
+//!   doors; events at which no single seat is left; drafts of events; questions to holders of tickets; corrected prices
+//!   and seats; vouchers; the counter, its notes, reminders and closings; letters; houses; numbers, tax and company
+//!   addresses of invoices; standby lists; other seats and holders for tickets; credit; split orders.
+//! - Version 5 (since 0.4): resets of clocks; another buyer for an order; tickets that are accepted together; keyed
+//!   codes; scanners of members; shares of houses; idempotency keys; the end of returns; questions per order;
+//!   productions; added and retired ticket types; passkey sessions; customers of orders; seller and tax of houses;
+//!   documents as files; webhooks; the archive; shard nodes and added shards; session tokens with HMAC; claimed homes
+//!   and transactions across shards; replaced and moved nodes.
+//! - Version 6 (since 0.5): comparisons of replicas; repairs of lost shards; losses that follow exchanges; earlier
+//!   logos of houses, and the shop's name on receipts; shares of houses in the people's store; exclusive doors;
+//!   renewed, shortened and handed over reservations; facts about corrections; encrypted URLs and admins of webhooks;
+//!   erasure of single customers; queues of sign-in codes, and one sender of all emails; tours and sale phases; named
+//!   blocks of seats; cashiers.
+//! - Version 7 (since 0.6): suspended payments; the provider's ids of refunds; reversed bank transfers; stored
+//!   webhooks; column mappings of bank statements; erasure of groups of bank records; reasons for postponements;
+//!   reported settings and recorded payment accounts; lost payments that wait for an operator; marks of rollbacks, and
+//!   lost draws.
 //!
 //! Shards decide by the version as well: [`ledger::version`] lists which decisions changed.
 
@@ -71,7 +90,8 @@ pub const HOUSES: u16 = 4;
 pub const TILLS_CLOSED: u16 = 4;
 /// The version from which on an expired key makes room for a new one, like a revoked one.
 pub const EXPIRED_KEYS_FORGOTTEN: u16 = 4;
-/// The version from which on scanners have limits of their own, stay revoked, name the member who has set them up, and record their last contact.
+/// The version from which on scanners have limits of their own, stay revoked, name the member who has set them up, and
+/// record their last contact.
 pub const SCANNERS: u16 = 5;
 /// The version from which on codes of tickets are keyed, and a house can refuse the earlier typed codes.
 pub const CODES_KEYED: u16 = ledger::version::CODES_KEYED;
@@ -91,9 +111,11 @@ pub const HOUSE_TAX: u16 = 5;
 pub const BRANDS: u16 = 6;
 /// The version that introduced the people's store: sign-ins, sessions, staff and outgoing mail.
 pub const PEOPLE: u16 = people::PEOPLE_VERSION;
-/// The version from which on documents have a new series of numbers after a restore, and the wait for its reconciliation is stored.
+/// The version from which on documents have a new series of numbers after a restore, and the wait for its
+/// reconciliation is stored.
 pub const RESTORES: u16 = 5;
-/// The version from which on the state records that lost payments wait for an operator. Below it, only the audit log does.
+/// The version from which on the state records that lost payments wait for an operator. Below it, only the audit log
+/// does.
 pub const RETURNS_HELD: u16 = 7;
 /// The version that introduced outgoing webhooks.
 pub const WEBHOOKS: u16 = 5;
@@ -103,7 +125,8 @@ pub const WEBHOOK_ADMINS: u16 = 6;
 pub const WEBHOOKS_REPORTED: u16 = 6;
 /// The version that introduced the archive.
 pub const ARCHIVE: u16 = ledger::version::ARCHIVE;
-/// The version that introduced shard nodes and added shards, and from which on an event is installed only in its own shards.
+/// The version that introduced shard nodes and added shards, and from which on an event is installed only in its own
+/// shards.
 pub const ROLES: u16 = 5;
 
 /// The version from which on a node can be replaced on its own address, or move to another one.

@@ -1,8 +1,9 @@
-//! Goal: a node that gets damaged commands or snapshots from another one refuses them or stays consistent, and never panics.
+//! Goal: a node that gets damaged commands or snapshots from another one refuses them or stays consistent, and never
+//! panics.
 //!
-//! Method: random changes of each golden example; the golden files have an example of every command. A changed command is applied to
-//! the state that the examples before it have built, and to the state after all of them. A changed part of a snapshot is restored
-//! together with the other parts.
+//! Method: random changes of each golden example; the golden files have an example of every command. A changed command
+//! is applied to the state that the examples before it have built, and to the state after all of them. A changed part
+//! of a snapshot is restored together with the other parts.
 
 use std::cell::Cell;
 use std::collections::BTreeMap;

@@ -1,4 +1,5 @@
-//! Goal: one organizer cannot fill the space that all share, and replicas that restore a snapshot agree with the others.
+//! Goal: one organizer cannot fill the space that all share, and replicas that restore a snapshot agree with the
+//! others.
 
 use bytes::Bytes;
 use catalogue::codec;

@@ -1,5 +1,5 @@
-//! Goal: two people who edit a draft do not overwrite each other, a repeated request changes nothing, and drafts cannot fill the
-//! memory that all events share.
+//! Goal: two people who edit a draft do not overwrite each other, a repeated request changes nothing, and drafts cannot
+//! fill the memory that all events share.
 
 use bytes::Bytes;
 use catalogue::codec;

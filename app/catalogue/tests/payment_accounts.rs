@@ -1,4 +1,5 @@
-//! Goal: the log adopts payment accounts only when all nodes report them, and never so that payments lose their account unnoticed.
+//! Goal: the log adopts payment accounts only when all nodes report them, and never so that payments lose their account
+//! unnoticed.
 //!
 //! Method: three nodes report settings one after the other, as in a roll-out.
 

@@ -1,4 +1,5 @@
-//! Goal: the scanners of one member or house leave room for others and for API keys, and a revoked one is never created again.
+//! Goal: the scanners of one member or house leave room for others and for API keys, and a revoked one is never created
+//! again.
 
 use catalogue::codec;
 use catalogue::version::SCANNERS;

@@ -1,4 +1,5 @@
-//! Goal: a recipient of a settlement keeps their progress when the list changes, and no address outlasts its last email or its event.
+//! Goal: a recipient of a settlement keeps their progress when the list changes, and no address outlasts its last email
+//! or its event.
 
 use bytes::Bytes;
 use catalogue::settlement_mails::{Recipient, SettlementScope};

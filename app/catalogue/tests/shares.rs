@@ -1,4 +1,5 @@
-//! Goal: one house cannot use up a store of the catalogue that all houses share, and cannot reach the documents of another one.
+//! Goal: one house cannot use up a store of the catalogue that all houses share, and cannot reach the documents of
+//! another one.
 
 use bytes::Bytes;
 use catalogue::archive::{ArchiveCommand, Contents};

@@ -1,10 +1,11 @@
 //! Admission of mails to the mail server: within its limits ([`Turns`]), and one at a time while it accepts no session.
 //!
-//! One wrong password would otherwise lead to a refused login for every mail that is due, for which providers block accounts.
-//! While the gate is closed, one mail at a time is tried, with growing pauses; the others wait.
+//! One wrong password would otherwise lead to a refused login for every mail that is due, for which providers block
+//! accounts. While the gate is closed, one mail at a time is tried, with growing pauses; the others wait.
 //!
-//! Only a failure before the server has seen anything of a mail closes the gate. Later failures can be caused by any visitor, who
-//! chooses the recipient, and a series of them looks like a used-up quota. They therefore slow down only [`Lane::Retries`].
+//! Only a failure before the server has seen anything of a mail closes the gate. Later failures can be caused by any
+//! visitor, who chooses the recipient, and a series of them looks like a used-up quota. They therefore slow down only
+//! [`Lane::Retries`].
 
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
@@ -32,7 +33,8 @@ const PAUSE_MAX: Duration = Duration::from_secs(60);
 const FAILURES_OF_REFUSAL: u32 = 3;
 /// Fewer mails are a [`Refusal`] too if they are still refused after this time, and none was accepted meanwhile.
 const REFUSAL_PATIENCE: Duration = Duration::from_mins(2);
-/// A mail that is due is retried within an hour. After this time without a try, the mails have expired or another node sends them.
+/// A mail that is due is retried within an hour. After this time without a try, the mails have expired or another node
+/// sends them.
 const REFUSAL_AGE_MAX: Duration = Duration::from_mins(65);
 
 /// The mail server accepts no mails, whatever their recipients.
@@ -57,9 +59,11 @@ pub struct Gate {
     first: [tokio::sync::Mutex<()>; LANES],
     changed: Notify,
     writing: Semaphore,
-    /// The same for retries, which take it after their turn. With `writing`, they would hold up new tickets while they are slowed down.
+    /// The same for retries, which take it after their turn. With `writing`, they would hold up new tickets while they
+    /// are slowed down.
     writing_again: Semaphore,
-    /// Locked for reading while a mail is being sent or its result is not in the log, and for writing by [`Self::stop`].
+    /// Locked for reading while a mail is being sent or its result is not in the log, and for writing by
+    /// [`Self::stop`].
     unrecorded: RwLock<()>,
 }
 
@@ -69,7 +73,8 @@ struct State {
     is_open: bool,
     /// Why it is closed, and when the next mail is tried.
     closed: Option<(Obstacle, Instant)>,
-    /// A trial, which is a mail that started while the gate was not open, has no answer yet. Others wait for it until this time.
+    /// A trial, which is a mail that started while the gate was not open, has no answer yet. Others wait for it until
+    /// this time.
     trial_until: Option<Instant>,
     /// Failed tries since it was closed.
     tries: u32,

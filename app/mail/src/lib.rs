@@ -1,13 +1,13 @@
-//! Outgoing mail: the port to a mail server ([`MailTransport`]), SMTP, and the worker ([`serve_mails`]) that sends what is due in
-//! the replicated state.
+//! Outgoing mail: the port to a mail server ([`MailTransport`]), SMTP, and the worker ([`serve_mails`]) that sends what
+//! is due in the replicated state.
 //!
-//! A mail is due until it was sent, so it survives a change of the leader. It is then sent at least once; repetitions have the
-//! same `Message-ID`, by which mail programs recognise them. Mails come from sources ([`MailSource`]), such as the outbox of
-//! the people's store ([`PeopleMails`]) and the orders of each shard.
+//! A mail is due until it was sent, so it survives a change of the leader. It is then sent at least once; repetitions
+//! have the same `Message-ID`, by which mail programs recognise them. Mails come from sources ([`MailSource`]), such as
+//! the outbox of the people's store ([`PeopleMails`]) and the orders of each shard.
 //!
-//! A mail that the server does not accept stays due, unless its recipient certainly does not exist. All sources share a [`Gate`],
-//! which keeps to the provider's [`MailLimits`], and lets only one try at a time pass while the server accepts no session.
-//! The failure of one mail never pauses the first try of another (ADR 0134).
+//! A mail that the server does not accept stays due, unless its recipient certainly does not exist. All sources share a
+//! [`Gate`], which keeps to the provider's [`MailLimits`], and lets only one try at a time pass while the server
+//! accepts no session. The failure of one mail never pauses the first try of another (ADR 0134).
 
 mod any_source;
 mod gate;
@@ -47,8 +47,8 @@ pub enum MailAnswer {
     Undeliverable { reason: String },
     /// It failed before the mail server had seen anything of it, and stays due.
     Later { obstacle: Obstacle, reason: String },
-    /// It failed after the mail server had seen its recipient, and stays due. Visitors choose recipients, so this proves nothing
-    /// about other mails, whatever the obstacle.
+    /// It failed after the mail server had seen its recipient, and stays due. Visitors choose recipients, so this
+    /// proves nothing about other mails, whatever the obstacle.
     Refused { obstacle: Obstacle, reason: String },
 }
 
@@ -102,8 +102,8 @@ pub trait MailTransport: Send + Sync + 'static {
     /// Sends a mail. `id` is the part of its `Message-ID` before the `@`, and the same for every repetition.
     fn send<'a>(&'a self, id: &'a str, message: &'a Message) -> BoxFuture<'a, MailAnswer>;
 
-    /// Like [`Self::send`], for the first try of a mail. It gives up early if the server stalls on the recipient, whom any visitor can
-    /// choose. The mail then becomes a retry, and retries cannot use all connections.
+    /// Like [`Self::send`], for the first try of a mail. It gives up early if the server stalls on the recipient, whom
+    /// any visitor can choose. The mail then becomes a retry, and retries cannot use all connections.
     fn send_first<'a>(&'a self, id: &'a str, message: &'a Message) -> BoxFuture<'a, MailAnswer> {
         self.send(id, message)
     }

@@ -43,7 +43,8 @@ impl MailLimits {
         self.per_minute.map_or(Duration::ZERO, interval)
     }
 
-    /// The rate while nothing else is sent, if the mail server takes `mail_ms` for each. `None` stands for a usual time.
+    /// The rate while nothing else is sent, if the mail server takes `mail_ms` for each. `None` stands for a usual
+    /// time.
     pub fn codes_per_second(self, mail_ms: Option<u32>) -> f64 {
         let mail_s = f64::from(mail_ms.unwrap_or(USUAL_MAIL_MS)) / 1e3;
         let allowed = self.per_minute.map_or(f64::INFINITY, f64::from) / 60.0;

@@ -2,7 +2,8 @@ use bytes::Bytes;
 use people::secrets::{PeopleSecrets, Purpose};
 use serde::{Deserialize, Serialize};
 
-/// A mail. In the outbox of the people's store it is encrypted. Without `Debug`, because it contains an address and often a code.
+/// A mail. In the outbox of the people's store it is encrypted. Without `Debug`, because it contains an address and
+/// often a code.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Message {
     /// The recipient's address.
@@ -14,7 +15,8 @@ pub struct Message {
     pub html: Option<String>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub attachments: Vec<Attachment>,
-    /// The sender's name, in place of the configured one. The address stays the same, because the mail server accepts no other.
+    /// The sender's name, in place of the configured one. The address stays the same, because the mail server accepts
+    /// no other.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sender: Option<String>,
     /// The address to which people answer, if not to the sender.

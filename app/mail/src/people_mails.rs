@@ -83,7 +83,8 @@ pub fn finish_mails(backend: &dyn Backend, finished: Vec<(u64, bool)>) -> BoxFut
     async move { recorded.await.map(drop) }.boxed()
 }
 
-/// Whether a mail's deadline has passed. Sending and giving up are final and a node's clock can be wrong, so the log has to confirm it.
+/// Whether a mail's deadline has passed. Sending and giving up are final and a node's clock can be wrong, so the log
+/// has to confirm it.
 ///
 /// # Errors
 /// [`NoMessage::NotNow`] if the log cannot be written.

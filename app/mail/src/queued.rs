@@ -1,7 +1,9 @@
-//! Content of an email in the outbox of the people's store: the whole message, or a reference from which it is written later.
+//! Content of an email in the outbox of the people's store: the whole message, or a reference from which it is written
+//! later.
 //!
-//! A mail with tickets is written when it is sent. Its files are too large for the log, and would be out of date if the ticket has
-//! been passed on again by then. An email about an event gets its letterhead and its HTML then too, so that one log entry has room for many.
+//! A mail with tickets is written when it is sent. Its files are too large for the log, and would be out of date if the
+//! ticket has been passed on again by then. An email about an event gets its letterhead and its HTML then too, so that
+//! one log entry has room for many.
 
 use bytes::Bytes;
 use catalogue::text;

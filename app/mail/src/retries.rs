@@ -1,7 +1,7 @@
 //! Schedule of the emails of one source that have failed for a reason of their own.
 //!
-//! Each has its own growing pause. Among those whose pause has ended, the one with the fewest failures is first, so that addresses
-//! that are always refused do not delay an email that was refused once.
+//! Each has its own growing pause. Among those whose pause has ended, the one with the fewest failures is first, so
+//! that addresses that are always refused do not delay an email that was refused once.
 
 use std::collections::{BTreeMap, HashMap, VecDeque};
 use std::hash::Hash;
@@ -64,8 +64,8 @@ impl<Id: Copy + Eq + Hash> Retries<Id> {
         queue.pop_front().map(|(_, id)| (id, *failures))
     }
 
-    /// Forgets and returns the paused email with the most failures. An email that has failed only once is kept unless the server has
-    /// blamed its recipient, because a short fault of the server fails good emails too.
+    /// Forgets and returns the paused email with the most failures. An email that has failed only once is kept unless
+    /// the server has blamed its recipient, because a short fault of the server fails good emails too.
     pub fn evict(&mut self) -> Option<Id> {
         let obstacles = &self.obstacles;
         let mut queues = self.paused.iter_mut().rev();

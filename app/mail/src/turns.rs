@@ -1,7 +1,7 @@
 //! Division of the connections and the rate among the kinds of mails.
 //!
-//! Kinds with waiting mails start them in turns, so each has a share of both limits, and can use what the others leave idle. Some
-//! connections are kept for tickets, because a code that has taken one cannot give it back.
+//! Kinds with waiting mails start them in turns, so each has a share of both limits, and can use what the others leave
+//! idle. Some connections are kept for tickets, because a code that has taken one cannot give it back.
 
 use std::time::Duration;
 

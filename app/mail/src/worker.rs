@@ -1,4 +1,5 @@
-//! Sends the mails of a source: reads from the replicated state which are due, sends them, and records which are finished.
+//! Sends the mails of a source: reads from the replicated state which are due, sends them, and records which are
+//! finished.
 //!
 //! Runs on a leader. It keeps no state that matters, so a new leader simply starts one.
 
@@ -20,7 +21,8 @@ use crate::{Lane, MailAnswer, MailMetrics, MailSource, MailTransport, NoMessage,
 
 /// Longest pause before a mail is tried again that would meet the same obstacle as all others.
 const PAUSE_MAX: Duration = Duration::from_secs(60);
-/// A search for new mails holds the state's lock while it skips the retries, so it is followed by a pause of 1 ms for this many.
+/// A search for new mails holds the state's lock while it skips the retries, so it is followed by a pause of 1 ms for
+/// this many.
 const SKIPPED_PER_MS: usize = 200;
 /// Longest time between two looks at the mails, after which the metrics are correct again.
 const LOOK_EVERY: Duration = Duration::from_secs(15);
@@ -67,8 +69,8 @@ struct Try<Id> {
     is_retry: bool,
 }
 
-/// Runs until it is dropped. `origin` makes the ids of mails unique among clusters. Workers with the same `transport` share a
-/// `gate`.
+/// Runs until it is dropped. `origin` makes the ids of mails unique among clusters. Workers with the same `transport`
+/// share a `gate`.
 pub async fn serve_mails<S: MailSource>(
     source: S,
     transport: Arc<dyn MailTransport>,
@@ -240,8 +242,9 @@ fn evict_excess<S: MailSource>(source: &S, retries: &mut Retries<S::Id>, metrics
     evicted
 }
 
-/// The retries that the metrics count under `cause`. A reply that blames the server or the account raises an urgent alert, so it is
-/// believed only while the server `is_refusing` all mails, and counts as [`Obstacle::Refused`] otherwise.
+/// The retries that the metrics count under `cause`. A reply that blames the server or the account raises an urgent
+/// alert, so it is believed only while the server `is_refusing` all mails, and counts as [`Obstacle::Refused`]
+/// otherwise.
 fn blocked_retries<Id: Copy + Eq + Hash>(retries: &Retries<Id>, cause: Obstacle, is_refusing: bool) -> usize {
     let cause_of = |met: Obstacle| {
         if met.concerns_all() && !is_refusing {

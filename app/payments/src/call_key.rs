@@ -29,20 +29,22 @@ pub fn step_name(step: PaymentStep) -> &'static str {
     }
 }
 
-/// The identity of an order's payment attempt within an idempotency key: its number, and the time at which the order was opened.
+/// The identity of an order's payment attempt within an idempotency key: its number, and the time at which the order
+/// was opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct AttemptName {
     pub number: u8,
-    /// When the order was opened, in seconds since the Unix epoch; 0 in the idempotency keys of earlier releases. An order id can be reused
-    /// after the ledger has forgotten its order, and this time gives the new order's payments different keys.
+    /// When the order was opened, in seconds since the Unix epoch; 0 in the idempotency keys of earlier releases. An
+    /// order id can be reused after the ledger has forgotten its order, and this time gives the new order's payments
+    /// different keys.
     pub opened_s: u32,
 }
 
-/// Derives the idempotency key for one step of a payment attempt. `cluster` is the id of the original cluster, which stays the same after a
-/// restore from a backup.
+/// Derives the idempotency key for one step of a payment attempt. `cluster` is the id of the original cluster, which
+/// stays the same after a restore from a backup.
 ///
-/// The key is a hash, followed by the attempt's number and the time at which the order was opened, all in hexadecimal. Keys of earlier
-/// releases consist of the hash alone.
+/// The key is a hash, followed by the attempt's number and the time at which the order was opened, all in hexadecimal.
+/// Keys of earlier releases consist of the hash alone.
 pub fn payment_key(cluster: &str, order: OrderId, step: PaymentStep, attempt: AttemptName) -> String {
     let AttemptName { number, opened_s } = attempt;
     let is_legacy = opened_s == 0 && number <= PAYMENT_ATTEMPTS_MAX;
@@ -66,15 +68,16 @@ pub fn payment_key(cluster: &str, order: OrderId, step: PaymentStep, attempt: At
 
 /// Builds the idempotency key for a provider call that is due.
 ///
-/// The key begins with [`payment_key`]. A payment can have several refunds, so a refund's key also has these suffixes where they apply:
+/// The key begins with [`payment_key`]. A payment can have several refunds, so a refund's key also has these suffixes
+/// where they apply:
 ///
 /// - the refunded tickets
 /// - [`PaymentDue::request`]
 /// - a hash of the payment's id, if the payment belongs to no order
 /// - the number of earlier failures
 ///
-/// Refunds are not simply numbered, because the numbers would be reused after a restore from a backup. The provider would then return the
-/// result of an earlier refund.
+/// Refunds are not simply numbered, because the numbers would be reused after a restore from a backup. The provider
+/// would then return the result of an earlier refund.
 pub(crate) fn call_key(cluster: &str, due: &PaymentDue, attempt: AttemptName) -> String {
     let mut key = payment_key(cluster, due.order, due.step, attempt);
     if due.step != PaymentStep::Refund {
@@ -93,7 +96,8 @@ pub(crate) fn call_key(cluster: &str, due: &PaymentDue, attempt: AttemptName) ->
     with_failures(key, due.failures)
 }
 
-/// Appends to a refund's key how often the refund has failed, such as `.f2`; nothing for 0. [`failures_of_key`] reads it back.
+/// Appends to a refund's key how often the refund has failed, such as `.f2`; nothing for 0. [`failures_of_key`] reads
+/// it back.
 pub(crate) fn with_failures(mut key: String, failures: u8) -> String {
     if failures > 0 {
         key.push_str(&format!(".{FAILURES}{failures}"));
@@ -101,8 +105,8 @@ pub(crate) fn with_failures(mut key: String, failures: u8) -> String {
     key
 }
 
-/// Parses the payment attempt's number and the order's opening time from an idempotency key. `digits` is the part of the key that follows
-/// its leading hash. Returns `None` if the digits are missing or invalid.
+/// Parses the payment attempt's number and the order's opening time from an idempotency key. `digits` is the part of
+/// the key that follows its leading hash. Returns `None` if the digits are missing or invalid.
 pub(crate) fn name_in_key(digits: &str) -> Option<AttemptName> {
     Some(AttemptName {
         number: u8::from_str_radix(digits.get(..2)?, 16).ok()?,
@@ -110,7 +114,8 @@ pub(crate) fn name_in_key(digits: &str) -> Option<AttemptName> {
     })
 }
 
-/// Reads from a refund's idempotency key how often the refund had failed before this try: 2 for a key that ends in `.f2`.
+/// Reads from a refund's idempotency key how often the refund had failed before this try: 2 for a key that ends in
+/// `.f2`.
 pub fn failures_of_key(key: &str) -> u8 {
     let mut parts = key.split('.').skip(1);
     let failures = parts.find_map(|part| part.strip_prefix(FAILURES)?.parse().ok());
@@ -136,7 +141,8 @@ pub fn attempt_of_key(cluster: &str, order: OrderId, key: &str) -> Option<Attemp
     named.into_iter().chain(legacy).find(belongs)
 }
 
-/// The time since the Unix epoch at which the order of an idempotency key was opened. `None` for keys of earlier releases, which lack it.
+/// The time since the Unix epoch at which the order of an idempotency key was opened. `None` for keys of earlier
+/// releases, which lack it.
 #[cfg(any(not(madsim), test))]
 pub(crate) fn opening_of_key(key: &str) -> Option<std::time::Duration> {
     let key = key.split('.').next().unwrap_or_default();
@@ -218,8 +224,8 @@ mod tests {
         }
     }
 
-    /// The idempotency keys of payments that an earlier release has begun must not change. Otherwise a call that is repeated after an
-    /// upgrade could charge the buyer twice.
+    /// The idempotency keys of payments that an earlier release has begun must not change. Otherwise a call that is
+    /// repeated after an upgrade could charge the buyer twice.
     #[test]
     fn a_key_of_an_earlier_release_is_derived_as_before() {
         let attempt = AttemptName { number: 1, opened_s: 0 };

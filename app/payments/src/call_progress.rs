@@ -3,12 +3,13 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// Counts the responses of an external service, and records whether a call has begun since the last one. Clones share their state.
+/// Counts the responses of an external service, and records whether a call has begun since the last one. Clones share
+/// their state.
 #[derive(Clone, Default)]
 pub struct CallProgress(Arc<AtomicU64>);
 
-/// Mask for the lowest bit of the `CallProgress` counter. The bit is set if a call to the external service has begun since the service last
-/// responded. The higher bits count the responses.
+/// Mask for the lowest bit of the `CallProgress` counter. The bit is set if a call to the external service has begun
+/// since the service last responded. The higher bits count the responses.
 const WAITING: u64 = 1;
 
 impl CallProgress {

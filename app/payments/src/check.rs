@@ -14,8 +14,8 @@ pub enum Verdict {
     NotChecked,
     /// The check has found a problem with the provider account, but the problem does not prevent buyers from paying.
     Warning,
-    /// The check has found a problem that stops sales: buyers could not pay, or Usher would not learn the outcome of their payments,
-    /// refunds or disputes.
+    /// The check has found a problem that stops sales: buyers could not pay, or Usher would not learn the outcome of
+    /// their payments, refunds or disputes.
     Stops,
 }
 
@@ -39,7 +39,8 @@ impl Finding {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum KeyCheck {
     Accepted,
-    /// The keys are accepted. Each finding says that the account or its webhook does not work, or that the key may not read it.
+    /// The keys are accepted. Each finding says that the account or its webhook does not work, or that the key may not
+    /// read it.
     Unready(Vec<Finding>),
     /// A key is wrong, revoked or expired. The text has the provider's reason.
     Refused(String),
@@ -57,7 +58,8 @@ pub struct RegisteredWebhook {
     pub findings: Vec<Finding>,
 }
 
-/// The webhooks at the shop's address that [`PaymentGateway::register_webhook`] may delete. Each variant includes those before it.
+/// The webhooks at the shop's address that [`PaymentGateway::register_webhook`] may delete. Each variant includes those
+/// before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Replace {
     /// Those that this shop has created.
@@ -77,12 +79,14 @@ pub enum WebhookError {
     Failed(String),
 }
 
-/// Whether an HTTP status reports that the provider is failing or busy, which says nothing about the keys or the account.
+/// Whether an HTTP status reports that the provider is failing or busy, which says nothing about the keys or the
+/// account.
 pub(crate) fn is_outage(status: u16) -> bool {
     matches!(status, 429 | 500..)
 }
 
-/// The default account check, for providers that offer nothing more: tests that the provider responds to a list request.
+/// The default account check, for providers that offer nothing more: tests that the provider responds to a list
+/// request.
 pub(crate) fn check_answer<T: PaymentGateway + ?Sized>(gateway: &T) -> BoxFuture<'_, Vec<Finding>> {
     async move {
         let listed = gateway.list(Timestamp(u64::MAX), None).await;

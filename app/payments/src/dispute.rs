@@ -14,15 +14,16 @@ pub struct Dispute {
     /// The amount that the buyer's bank has taken and not given back. There are two special cases:
     ///
     /// - A dispute that the merchant has won keeps its original amount: €100 for a won chargeback of €100.
-    /// - For a payment that has failed after it was accepted, 0 means the whole rest of the payment: €70 if €30 of €100 were refunded.
+    /// - For a payment that has failed after it was accepted, 0 means the whole rest of the payment: €70 if €30 of €100
+    ///   were refunded.
     pub amount: Money,
     /// The provider's reason for the dispute, such as `fraudulent`.
     pub reason: String,
 }
 
 impl Dispute {
-    /// Builds the dispute for a bounce: a payment that has failed after it was accepted, such as an unpaid direct debit. A bounce has no id
-    /// of its own, so it gets the payment's id.
+    /// Builds the dispute for a bounce: a payment that has failed after it was accepted, such as an unpaid direct
+    /// debit. A bounce has no id of its own, so it gets the payment's id.
     pub fn bounce(reference: &str, reason: &str) -> Self {
         Self {
             id: reference.to_owned(),
@@ -32,8 +33,8 @@ impl Dispute {
         }
     }
 
-    /// Whether the ledger's record `known` is up to date, meaning that it has this dispute's status and amount. The amount is ignored in
-    /// any of these cases:
+    /// Whether the ledger's record `known` is up to date, meaning that it has this dispute's status and amount. The
+    /// amount is ignored in any of these cases:
     ///
     /// - This dispute's amount is 0, which stands for the whole rest of the payment.
     /// - The merchant has won the dispute.

@@ -1,8 +1,8 @@
-//! Matching of the disputes that a provider lists for a payment with the disputes in the ledger. It ensures that no chargeback is posted
-//! twice, and that two chargebacks of equal amounts are not merged.
+//! Matching of the disputes that a provider lists for a payment with the disputes in the ledger. It ensures that no
+//! chargeback is posted twice, and that two chargebacks of equal amounts are not merged.
 //!
-//! If the provider's id of a dispute is unknown, the dispute gets the substitute id `PAYMENT.AMOUNT.N`. A substitute id in either list
-//! matches one dispute with the same amount in the other list.
+//! If the provider's id of a dispute is unknown, the dispute gets the substitute id `PAYMENT.AMOUNT.N`. A substitute id
+//! in either list matches one dispute with the same amount in the other list.
 //!
 //! Ids recorded from Adyen's webhooks can also have these forms:
 //!
@@ -21,7 +21,8 @@ fn listed_id(known: &RecordedDispute) -> &str {
     known.id.as_str().split(['@', '#']).next().unwrap_or_default()
 }
 
-/// Selects the ledger's dispute records that can be matched with the disputes that the provider lists. Two kinds of records are omitted:
+/// Selects the ledger's dispute records that can be matched with the disputes that the provider lists. Two kinds of
+/// records are omitted:
 ///
 /// - A record that is only a note about a chargeback's reversal or about an arbitration verdict.
 /// - A chargeback that was partly reversed, because the remaining amount has a record of its own.
@@ -35,8 +36,9 @@ fn latest(recorded: &[RecordedDispute]) -> Vec<&RecordedDispute> {
     recorded.iter().filter(is_own).collect()
 }
 
-/// Matches the disputes that the provider lists for the payment `reference` with those in the ledger, so that none is recorded twice.
-/// Returns the listed disputes, each with the id under which the ledger has recorded it or will record it.
+/// Matches the disputes that the provider lists for the payment `reference` with those in the ledger, so that none is
+/// recorded twice. Returns the listed disputes, each with the id under which the ledger has recorded it or will record
+/// it.
 pub fn match_disputes(reference: &PaymentRef, listed: &[Dispute], recorded: &[RecordedDispute]) -> Vec<Dispute> {
     let payment = reference.id();
     let prefix = format!("{payment}.");

@@ -20,13 +20,13 @@ use crate::{
 pub struct PaymentCall {
     /// The idempotency key. It stays the same when a call for the same step of the same payment attempt is repeated.
     ///
-    /// Each refund of a payment has its own key. After [`GatewayAnswer::Refused`], a refund is retried with a new key, because the provider
-    /// would answer the old key with the stored refusal.
+    /// Each refund of a payment has its own key. After [`GatewayAnswer::Refused`], a refund is retried with a new key,
+    /// because the provider would answer the old key with the stored refusal.
     pub key: String,
     /// Order id, stored in the provider's metadata.
     pub order: String,
-    /// The amount of the call. With 0, the call is about the whole payment, and a refund returns everything that is left of it: 70 EUR of a
-    /// payment of 100, if 30 were refunded before.
+    /// The amount of the call. With 0, the call is about the whole payment, and a refund returns everything that is
+    /// left of it: 70 EUR of a payment of 100, if 30 were refunded before.
     pub amount: Money,
     /// ISO 4217 code.
     pub currency: String,
@@ -34,8 +34,8 @@ pub struct PaymentCall {
     pub method: String,
     /// The provider's payment id; empty before it is known.
     pub reference: PaymentRef,
-    /// Whether the order was opened longer than [`GatewayTerms::key_lifetime`] ago. If so, the provider may have forgotten the key of its
-    /// authorization, and repeating that call could create a second payment.
+    /// Whether the order was opened longer than [`GatewayTerms::key_lifetime`] ago. If so, the provider may have
+    /// forgotten the key of its authorization, and repeating that call could create a second payment.
     pub is_old: bool,
     /// The present time: by the ledger's clock for an authorization, and by this node's clock for other calls.
     pub now: Timestamp,
@@ -59,13 +59,14 @@ pub struct GatewayTerms {
     /// - The provider reports results only by webhook, as [`Notice::Event`].
     /// - A dispute that the merchant has won is never reopened under the same id.
     pub can_look_up: bool,
-    /// How long it takes until a movement of money appears in the provider's list of payments; `None` if it appears at once.
+    /// How long it takes until a movement of money appears in the provider's list of payments; `None` if it appears at
+    /// once.
     pub list_delay: Option<Duration>,
 }
 
 impl GatewayTerms {
-    /// Creates the `GatewayTerms` of a payment provider at which single payments can be looked up, and whose list of payments is always up
-    /// to date.
+    /// Creates the `GatewayTerms` of a payment provider at which single payments can be looked up, and whose list of
+    /// payments is always up to date.
     pub const fn current(key_lifetime: Duration) -> Self {
         Self {
             key_lifetime,
@@ -78,14 +79,15 @@ impl GatewayTerms {
 /// Result of a call that changes a payment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum GatewayAnswer {
-    /// The payment provider has carried out the requested operation, such as a capture or refund. `reference` is the provider's payment id.
+    /// The payment provider has carried out the requested operation, such as a capture or refund. `reference` is the
+    /// provider's payment id.
     Done { reference: PaymentRef },
     /// The step was certainly not carried out, and repeating it with the same key will not carry it out.
     Refused { reason: String },
     /// Only for authorizations: the payment continues after the buyer has confirmed it at `url`.
     BuyerMustAct { reference: PaymentRef, url: ActionUrl },
-    /// The provider has accepted the request, such as a capture or a refund, and will carry it out later. It reports the result with a
-    /// webhook.
+    /// The provider has accepted the request, such as a capture or a refund, and will carry it out later. It reports
+    /// the result with a webhook.
     Accepted { reference: PaymentRef },
     /// Time-out, 5xx or conflict: the step may or may not have been carried out.
     Unknown,
@@ -115,7 +117,8 @@ pub struct Purchase<'a> {
 /// How a purchase can be paid with the provider's form.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Offer {
-    /// The price in the unit that the provider's form expects, which is not always the minor unit: Stripe expects 500 for 5 ISK.
+    /// The price in the unit that the provider's form expects, which is not always the minor unit: Stripe expects 500
+    /// for 5 ISK.
     pub amount: u64,
     /// The provider's names of the payment methods.
     pub methods: Vec<&'static str>,
@@ -139,8 +142,8 @@ pub enum Checkout {
     TestMethods,
     /// The provider's own form, so that card data never reaches Usher.
     Form(PaymentForm),
-    /// The buyer is redirected to a page of the provider after the payment has begun. The checkout page therefore submits no payment method
-    /// token.
+    /// The buyer is redirected to a page of the provider after the payment has begun. The checkout page therefore
+    /// submits no payment method token.
     Redirect,
     /// There is no provider, so buyers cannot pay online.
     Unavailable,
@@ -149,8 +152,8 @@ pub enum Checkout {
 /// A form of the provider that a script mounts on the checkout page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PaymentForm {
-    /// Usher's JavaScript module for this form. It loads the provider's script, mounts the form, and puts the payment method's token into
-    /// the page's field `method`.
+    /// Usher's JavaScript module for this form. It loads the provider's script, mounts the form, and puts the payment
+    /// method's token into the page's field `method`.
     pub module: &'static str,
     /// The provider's public key for this account.
     pub publishable_key: String,
@@ -171,24 +174,26 @@ pub struct NoticeRequest<'a> {
 pub enum Notice {
     /// A payment has changed.
     Payment(PaymentNotice),
-    /// A provider's event that can be interpreted only with the payment's state in the ledger. [`ProviderEvent::resolve`] converts it into
-    /// notices of the other kinds.
+    /// A provider's event that can be interpreted only with the payment's state in the ledger.
+    /// [`ProviderEvent::resolve`] converts it into notices of the other kinds.
     Event(ProviderEvent),
-    /// A suspension begins or ends. It begins when a capture or refund fails and the provider may still retry it, and ends when the outcome
-    /// is known.
+    /// A suspension begins or ends. It begins when a capture or refund fails and the provider may still retry it, and
+    /// ends when the outcome is known.
     Suspension(SuspensionNotice),
     /// The final result of a call that the provider had accepted for later processing.
     Result(ResultNotice),
     /// The state of one refund, from a provider that cannot be asked.
     Refund(RefundNotice),
-    /// A refund of this payment has changed, so the payment has to be read. Without `origin`, [`PaymentGateway::origin_of`] finds its order.
+    /// A refund of this payment has changed, so the payment has to be read. Without `origin`,
+    /// [`PaymentGateway::origin_of`] finds its order.
     Changed {
         reference: PaymentRef,
         origin: Option<PaymentOrigin>,
     },
     /// The buyer's bank has taken money back, or has returned it.
     Dispute(DisputeNotice),
-    /// An event that an operator has to look at, for example a bank's inquiry. `about` is the id of the order or the payment.
+    /// An event that an operator has to look at, for example a bank's inquiry. `about` is the id of the order or the
+    /// payment.
     Alarm { about: String, what: String },
     /// The webhook reports nothing that concerns Usher.
     Irrelevant,
@@ -198,15 +203,16 @@ pub enum Notice {
 pub struct PaymentNotice {
     /// Usher's order id.
     pub order: String,
-    /// The idempotency key of the payment's authorization, or of the call that caused the change which the webhook reports.
+    /// The idempotency key of the payment's authorization, or of the call that caused the change which the webhook
+    /// reports.
     pub key: String,
     /// The number of the payment attempt. It is only used if the number cannot be read from the idempotency key.
     pub attempt: Option<u8>,
-    /// The payment's original amount and its currency (ISO 4217), if the provider states them. A payment of €100 still has €100 here after
-    /// a refund of €30.
+    /// The payment's original amount and its currency (ISO 4217), if the provider states them. A payment of €100 still
+    /// has €100 here after a refund of €30.
     pub price: Option<(Money, String)>,
-    /// The sum of the payment's refunds so far: €50 after Usher has refunded €30 and a person €20 in the provider's dashboard. `None` if
-    /// the provider does not state it.
+    /// The sum of the payment's refunds so far: €50 after Usher has refunded €30 and a person €20 in the provider's
+    /// dashboard. `None` if the provider does not state it.
     pub refunded: Option<Money>,
     pub payment: ProviderPayment,
 }
@@ -258,29 +264,30 @@ pub struct ListedPayment {
     pub amount: Money,
     /// The currency's ISO 4217 code.
     pub currency: String,
-    /// The captured amount less refunds: €70 if €30 of €100 were refunded. Chargebacks do not lower it. It is 0 after a bounce, which is a
-    /// payment that fails after it was accepted.
+    /// The captured amount less refunds: €70 if €30 of €100 were refunded. Chargebacks do not lower it. It is 0 after a
+    /// bounce, which is a payment that fails after it was accepted.
     pub captured: Money,
-    /// The amount that was refunded. A payment that fails after it was accepted, such as an unpaid direct debit, does not count as
-    /// refunded.
+    /// The amount that was refunded. A payment that fails after it was accepted, such as an unpaid direct debit, does
+    /// not count as refunded.
     pub refunded: Money,
     /// The amount that banks have taken back and kept: €60 if €40 of a chargeback of €100 were won back.
     pub disputed: Money,
     /// The payment's chargebacks, including those that were won, and its bounce if it has failed after it was accepted.
     pub disputes: Vec<crate::Dispute>,
-    /// The payment's balances and its failed captures and refunds, according to the provider's settlement reports. The reconciliation,
-    /// which compares Usher's journal with the provider's data, uses them as an independent check of [`Self::disputes`].
+    /// The payment's balances and its failed captures and refunds, according to the provider's settlement reports. The
+    /// reconciliation, which compares Usher's journal with the provider's data, uses them as an independent check of
+    /// [`Self::disputes`].
     ///
-    /// `None` for a provider that states the totals `captured` and `disputed` directly. The reconciliation then checks against those
-    /// totals.
+    /// `None` for a provider that states the totals `captured` and `disputed` directly. The reconciliation then checks
+    /// against those totals.
     pub settlement: Option<Settlement>,
     /// The provider's fee for the payment; `None` if the provider does not state it.
     pub fee: Option<Fee>,
     pub created_at: Timestamp,
 }
 
-/// A provider's fee for a payment. It is deducted from the payout, so it can have another currency than the payment: an account that is
-/// paid out in pounds may pay £1.50 for a payment of €100.
+/// A provider's fee for a payment. It is deducted from the payout, so it can have another currency than the payment: an
+/// account that is paid out in pounds may pay £1.50 for a payment of €100.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fee {
     /// The amount of the fee.
@@ -295,7 +302,8 @@ pub struct PaymentPage {
     pub payments: Vec<ListedPayment>,
     /// The cursor for the next call of [`PaymentGateway::list`]; `None` after the last page.
     pub next: Option<String>,
-    /// The time up to which the list is complete. Later movements of money can be missing. `None` if the list is current.
+    /// The time up to which the list is complete. Later movements of money can be missing. `None` if the list is
+    /// current.
     pub complete_until: Option<Timestamp>,
 }
 
@@ -315,25 +323,28 @@ pub trait PaymentGateway: Send + Sync + 'static {
     /// Name in settings, routes (`/webhooks/payments/{name}`) and logs.
     fn name(&self) -> &'static str;
 
-    /// Whether the account's keys are test keys or live keys. Test orders become void when an account is live, so a gateway states a
-    /// mode only if it is certain.
+    /// Whether the account's keys are test keys or live keys. Test orders become void when an account is live, so a
+    /// gateway states a mode only if it is certain.
     fn mode(&self) -> AccountMode {
         AccountMode::Unstated
     }
 
-    /// The properties of this payment provider that callers have to take into account, such as how long it remembers idempotency keys.
+    /// The properties of this payment provider that callers have to take into account, such as how long it remembers
+    /// idempotency keys.
     fn terms(&self) -> GatewayTerms;
 
     /// Reserves the money without taking it.
     fn authorize<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer>;
 
-    /// Returns the card's fingerprint, which is the same for all payment method tokens of one card. `None` if the provider states none.
+    /// Returns the card's fingerprint, which is the same for all payment method tokens of one card. `None` if the
+    /// provider states none.
     fn fingerprint<'a>(&'a self, method: &'a str) -> BoxFuture<'a, Option<String>> {
         let _ = method;
         std::future::ready(None).boxed()
     }
 
-    /// Returns the amount and the payment methods with which the provider's form offers a purchase. The provider is not called.
+    /// Returns the amount and the payment methods with which the provider's form offers a purchase. The provider is not
+    /// called.
     ///
     /// # Errors
     /// Why the purchase cannot be paid.
@@ -344,8 +355,9 @@ pub trait PaymentGateway: Send + Sync + 'static {
         })
     }
 
-    /// Returns the text to store as [`PaymentCall::method`] when a buyer pays `purchase` with the token `method`. A gateway can append
-    /// facts about the purchase that its later calls need, such as whether direct debits are allowed. The provider is not called.
+    /// Returns the text to store as [`PaymentCall::method`] when a buyer pays `purchase` with the token `method`. A
+    /// gateway can append facts about the purchase that its later calls need, such as whether direct debits are
+    /// allowed. The provider is not called.
     ///
     /// # Errors
     /// Why the purchase cannot be paid.
@@ -354,15 +366,15 @@ pub trait PaymentGateway: Send + Sync + 'static {
         Ok(method.to_owned())
     }
 
-    /// Converts `proof`, the data that the buyer's browser brought back from the provider's page, into the text that is passed to
-    /// [`Self::resume`]. Returns `None` if the buyer has not completed the provider's page.
+    /// Converts `proof`, the data that the buyer's browser brought back from the provider's page, into the text that is
+    /// passed to [`Self::resume`]. Returns `None` if the buyer has not completed the provider's page.
     fn read_proof<'a>(&'a self, reference: &'a str, proof: &'a str) -> BoxFuture<'a, Option<String>> {
         let _ = reference;
         std::future::ready(Some(proof.to_owned())).boxed()
     }
 
-    /// Continues an authorization after the buyer has acted. [`PaymentCall::method`] is what the buyer's browser brought
-    /// back; most providers need only the payment's id.
+    /// Continues an authorization after the buyer has acted. [`PaymentCall::method`] is what the buyer's browser
+    /// brought back; most providers need only the payment's id.
     fn resume<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
         async move {
             match self.look_up(call).await {
@@ -376,12 +388,12 @@ pub trait PaymentGateway: Send + Sync + 'static {
     /// Captures a payment: collects the money that the payment's authorization has reserved.
     fn capture<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer>;
 
-    /// Cancels a payment's authorization, which releases the buyer's reserved money. The provider refuses if the payment has already been
-    /// captured.
+    /// Cancels a payment's authorization, which releases the buyer's reserved money. The provider refuses if the
+    /// payment has already been captured.
     fn cancel<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer>;
 
-    /// Refunds captured money. [`GatewayAnswer::Refused`] means that this refund has failed and will never succeed. A later refund with
-    /// another key may succeed.
+    /// Refunds captured money. [`GatewayAnswer::Refused`] means that this refund has failed and will never succeed. A
+    /// later refund with another key may succeed.
     fn refund<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer>;
 
     /// Makes a refund like [`Self::refund`], and also returns the refund if the provider has created one.
@@ -392,7 +404,8 @@ pub trait PaymentGateway: Send + Sync + 'static {
         self.refund(call).map(|answer| (answer, None)).boxed()
     }
 
-    /// Finds the order of a payment, for a [`DisputeNotice`] that does not name it. `None` if Usher has not made the payment.
+    /// Finds the order of a payment, for a [`DisputeNotice`] that does not name it. `None` if Usher has not made the
+    /// payment.
     ///
     /// # Errors
     /// Why the provider did not answer.
@@ -401,8 +414,8 @@ pub trait PaymentGateway: Send + Sync + 'static {
         std::future::ready(Ok(None)).boxed()
     }
 
-    /// Fetches the present state of a dispute from the provider. The state in a webhook can be outdated, because webhooks can be late or
-    /// repeated, and a dispute that was won can be lost again.
+    /// Fetches the present state of a dispute from the provider. The state in a webhook can be outdated, because
+    /// webhooks can be late or repeated, and a dispute that was won can be lost again.
     ///
     /// # Errors
     /// The provider did not answer.
@@ -410,7 +423,8 @@ pub trait PaymentGateway: Send + Sync + 'static {
         std::future::ready(Ok(notice.dispute.clone())).boxed()
     }
 
-    /// Fetches all refunds and disputes of a payment. A provider with [`GatewayTerms::can_look_up`] has to implement it.
+    /// Fetches all refunds and disputes of a payment. A provider with [`GatewayTerms::can_look_up`] has to implement
+    /// it.
     ///
     /// # Errors
     /// The provider did not answer, or not completely.
@@ -436,8 +450,8 @@ pub trait PaymentGateway: Send + Sync + 'static {
     /// Why the provider did not answer.
     fn list<'a>(&'a self, since: Timestamp, after: Option<&'a str>) -> BoxFuture<'a, Result<PaymentPage, String>>;
 
-    /// Lists the account's failed refunds, unless [`ListedPayment::settlement`] has them. `after` is [`FailurePage::next`] of the page
-    /// before.
+    /// Lists the account's failed refunds, unless [`ListedPayment::settlement`] has them. `after` is
+    /// [`FailurePage::next`] of the page before.
     ///
     /// # Errors
     /// Why the provider did not answer.
@@ -446,28 +460,28 @@ pub trait PaymentGateway: Send + Sync + 'static {
         std::future::ready(Ok(FailurePage::default())).boxed()
     }
 
-    /// Checks whether a sale in these currencies (ISO 4217) would work. An empty list stands for the account's currency. The check changes
-    /// nothing at the provider that costs money or stays visible.
+    /// Checks whether a sale in these currencies (ISO 4217) would work. An empty list stands for the account's
+    /// currency. The check changes nothing at the provider that costs money or stays visible.
     fn check<'a>(&'a self, currencies: &'a [String], now: Timestamp) -> BoxFuture<'a, Vec<Finding>> {
         let _ = (currencies, now);
         check_answer(self)
     }
 
-    /// Asks the provider whether it still accepts the account's keys and lets it work, and changes nothing. The default is for providers
-    /// without keys.
+    /// Asks the provider whether it still accepts the account's keys and lets it work, and changes nothing. The default
+    /// is for providers without keys.
     fn check_keys(&self) -> BoxFuture<'_, KeyCheck> {
         std::future::ready(KeyCheck::Accepted).boxed()
     }
 
-    /// Creates the shop's webhook at the provider, and deletes those that Usher has created for the same address before. Only the secret
-    /// of the latest call is valid.
+    /// Creates the shop's webhook at the provider, and deletes those that Usher has created for the same address
+    /// before. Only the secret of the latest call is valid.
     fn register_webhook(&self, _: Replace) -> BoxFuture<'_, Result<RegisteredWebhook, WebhookError>> {
         let why = format!("Usher cannot create webhooks at {}", self.name());
         std::future::ready(Err(WebhookError::Failed(why))).boxed()
     }
 
-    /// The value for `payments.methods` that follows the provider's dashboard. `None` if the key may not read that, or if it has no
-    /// method that Usher can offer.
+    /// The value for `payments.methods` that follows the provider's dashboard. `None` if the key may not read that, or
+    /// if it has no method that Usher can offer.
     ///
     /// # Errors
     /// The provider does not answer.
@@ -475,7 +489,8 @@ pub trait PaymentGateway: Send + Sync + 'static {
         std::future::ready(Ok(None)).boxed()
     }
 
-    /// The provider's own id of the account, which is no secret. `None` if the provider has none, or if the key may not read it.
+    /// The provider's own id of the account, which is no secret. `None` if the provider has none, or if the key may not
+    /// read it.
     ///
     /// # Errors
     /// Why the provider did not answer.
@@ -491,17 +506,19 @@ pub trait PaymentGateway: Send + Sync + 'static {
         Box::pin(std::future::ready(Ok(())))
     }
 
-    /// Returns how buyers enter their payment method with this provider, for example in a form on the checkout page or after a redirect.
+    /// Returns how buyers enter their payment method with this provider, for example in a form on the checkout page or
+    /// after a redirect.
     fn checkout(&self) -> Checkout;
 
-    /// The number of orders per minute that the payment account can handle, or `None` if no limit is known. Waiting rooms do not admit
-    /// people faster than this rate.
+    /// The number of orders per minute that the payment account can handle, or `None` if no limit is known. Waiting
+    /// rooms do not admit people faster than this rate.
     fn orders_per_minute(&self) -> Option<u32> {
         None
     }
 
-    /// The highest admission rate, in orders per minute, that an organizer may request; at least [`Self::orders_per_minute`]. A request
-    /// between the two limits is accepted and lowered to `orders_per_minute`, so that API clients written for a higher limit keep working.
+    /// The highest admission rate, in orders per minute, that an organizer may request; at least
+    /// [`Self::orders_per_minute`]. A request between the two limits is accepted and lowered to `orders_per_minute`, so
+    /// that API clients written for a higher limit keep working.
     fn orders_per_minute_accepted(&self) -> Option<u32> {
         self.orders_per_minute()
     }

@@ -1,12 +1,13 @@
-//! Payments: the port to a payment provider ([`PaymentGateway`]), its implementations, and the worker that carries out the payment
-//! obligations of a shard ([`serve_payments`]).
+//! Payments: the port to a payment provider ([`PaymentGateway`]), its implementations, and the worker that carries out
+//! the payment obligations of a shard ([`serve_payments`]).
 //!
-//! Protects P4 (at most one charge per order). No lock and no log slot is held during a provider call. Every call carries an
-//! idempotency key derived from cluster, order, step and attempt ([`payment_key`]), so a repeated call cannot charge twice. An unknown
-//! outcome is never treated as a failure.
+//! Protects P4 (at most one charge per order). No lock and no log slot is held during a provider call. Every call
+//! carries an idempotency key derived from cluster, order, step and attempt ([`payment_key`]), so a repeated call
+//! cannot charge twice. An unknown outcome is never treated as a failure.
 //!
-//! A cluster has several [`Accounts`]. A new provider is a module that implements [`PaymentGateway`], declared here and listed in
-//! `providers.rs`. The providers that take no money, in the sandbox and in tests, share the rules in [`model`].
+//! A cluster has several [`Accounts`]. A new provider is a module that implements [`PaymentGateway`], declared here and
+//! listed in `providers.rs`. The providers that take no money, in the sandbox and in tests, share the rules in
+//! [`model`].
 //!
 //! `sandbox.rs` is a short example of a provider, and `adyen/` one that cannot be asked about a payment (ADR 0138).
 //! `GatewayTerms` states such differences. A gateway returns each refund with the provider's id, and, if the provider

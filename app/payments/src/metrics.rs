@@ -65,8 +65,8 @@ impl PaymentMetrics {
             .observe(duration.as_secs_f64());
     }
 
-    /// Counts a provider's notice that needs an operator's attention: a dispute, a failed refund, a refund made outside Usher, or an
-    /// amount that differs from the order's price.
+    /// Counts a provider's notice that needs an operator's attention: a dispute, a failed refund, a refund made outside
+    /// Usher, or an amount that differs from the order's price.
     pub fn count_alarm(&self) {
         self.alarms.inc();
     }
@@ -80,8 +80,8 @@ impl PaymentMetrics {
         self.unknown_calls.get()
     }
 
-    /// Increments the metric of calls to the payment provider. `step` labels the kind of call, such as a capture or a look-up, and
-    /// `outcome` labels its result.
+    /// Increments the metric of calls to the payment provider. `step` labels the kind of call, such as a capture or a
+    /// look-up, and `outcome` labels its result.
     pub fn count_call(&self, step: &'static str, outcome: &'static str) {
         self.unknown_calls.inc_by(u64::from(outcome == "unknown"));
         self.calls.get_or_create(&CallLabels { step, outcome }).inc();

@@ -1,4 +1,5 @@
-//! Serialization of [`Money`] as its number of minor units, for `#[serde(with)]`. The ledger's types have no encoding of their own.
+//! Serialization of [`Money`] as its number of minor units, for `#[serde(with)]`. The ledger's types have no encoding
+//! of their own.
 
 use ledger::Money;
 use serde::{Deserialize, Deserializer, Serializer};

@@ -1,7 +1,8 @@
-//! The gateway of a node without a payment provider: a shop with `payments.gateway = "none"`, or a front, which has no keys.
+//! The gateway of a node without a payment provider: a shop with `payments.gateway = "none"`, or a front, which has no
+//! keys.
 //!
-//! No payment begins here, because the checkout refuses [`Checkout::Unavailable`]. A call about a payment can therefore only concern
-//! another provider's, so its outcome is unknown.
+//! No payment begins here, because the checkout refuses [`Checkout::Unavailable`]. A call about a payment can therefore
+//! only concern another provider's, so its outcome is unknown.
 
 use std::future::ready;
 

@@ -1,8 +1,8 @@
 //! The buyer's details that are sent to a provider's hosted payment page.
 //!
-//! The details are looked up for each call, so that the ledger never contains an email address. A retry can therefore send different
-//! details than the first call, for example if the buyer's data was erased in between. The provider still answers the retry with the page
-//! that the first call created.
+//! The details are looked up for each call, so that the ledger never contains an email address. A retry can therefore
+//! send different details than the first call, for example if the buyer's data was erased in between. The provider
+//! still answers the retry with the page that the first call created.
 
 use std::fmt;
 
@@ -31,11 +31,11 @@ impl fmt::Debug for Payer {
 /// Looks up the buyer of an order in the local replica of the people's store.
 pub type FindPayer = dyn Fn(BuyerId, OrderId) -> Payer + Send + Sync;
 
-/// Appends the buyer's id to a payment method, if there is room for it. The provider stores the id with the payment, so that the buyer
-/// can be told if a restore loses the order.
+/// Appends the buyer's id to a payment method, if there is room for it. The provider stores the id with the payment, so
+/// that the buyer can be told if a restore loses the order.
 ///
-/// The id is fixed in the log when the payment begins, because a provider refuses a repeated call with other parameters. Earlier releases
-/// do not understand it, so it needs [`ledger::version::REFUND_FACTS`].
+/// The id is fixed in the log when the payment begins, because a provider refuses a repeated call with other
+/// parameters. Earlier releases do not understand it, so it needs [`ledger::version::REFUND_FACTS`].
 pub fn method_with_buyer(method: String, buyer: BuyerId) -> String {
     let marked = format!("{method} {}", text::id(buyer.0));
     if marked.len() <= PAYMENT_METHOD_BYTES_MAX {

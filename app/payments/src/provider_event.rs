@@ -12,14 +12,15 @@ pub struct ProviderEvent {
     pub kind: EventKind,
     /// The payment provider's name for this type of webhook event.
     pub code: String,
-    /// The provider's id of the capture, refund or dispute. If the event names none of them, it is the id of the payment.
+    /// The provider's id of the capture, refund or dispute. If the event names none of them, it is the id of the
+    /// payment.
     pub id: String,
-    /// The provider's id of the payment that the event is about. The event is matched to a payment by this id, and not by the merchant
-    /// reference in `hint`.
+    /// The provider's id of the payment that the event is about. The event is matched to a payment by this id, and not
+    /// by the merchant reference in `hint`.
     #[serde(with = "crate::reference_text")]
     pub payment: PaymentRef,
-    /// The order and idempotency key in the event's merchant reference, the text that Usher attaches to its requests. They are only a hint,
-    /// because a person can enter any reference in the provider's dashboard.
+    /// The order and idempotency key in the event's merchant reference, the text that Usher attaches to its requests.
+    /// They are only a hint, because a person can enter any reference in the provider's dashboard.
     pub hint: Option<PaymentOrigin>,
     /// The amount that the event states.
     #[serde(with = "crate::money_number")]
@@ -30,8 +31,9 @@ pub struct ProviderEvent {
     pub reason: String,
     /// When the event happened by the provider's clock, in milliseconds since the Unix epoch.
     pub at_ms: u64,
-    /// Whether Usher itself created this event to end a payment's suspension. Usher does so when the suspension expires, or when a
-    /// settlement report or an operator decides the outcome. Such events are never stored in the inbox.
+    /// Whether Usher itself created this event to end a payment's suspension. Usher does so when the suspension
+    /// expires, or when a settlement report or an operator decides the outcome. Such events are never stored in the
+    /// inbox.
     #[serde(skip)]
     pub is_decision: bool,
 }
@@ -77,7 +79,8 @@ pub enum EventKind {
     ChargebackReversed,
     /// The second chargeback of a dispute, after the first was reversed.
     ChargedBackAgain,
-    /// The merchant has won the arbitration of a dispute. An earlier chargeback reversal may already have reported the same outcome.
+    /// The merchant has won the arbitration of a dispute. An earlier chargeback reversal may already have reported the
+    /// same outcome.
     DisputeWon,
     DisputeLost,
 }

@@ -104,8 +104,8 @@ impl ProviderRefund {
     }
 }
 
-/// The text that a provider stores with a refund: the purpose, the mask of the tickets' places in hexadecimal, and the fee in minor units,
-/// as in `tickets:2:500`. It is empty for a claim that states nothing.
+/// The text that a provider stores with a refund: the purpose, the mask of the tickets' places in hexadecimal, and the
+/// fee in minor units, as in `tickets:2:500`. It is empty for a claim that states nothing.
 pub(crate) fn claim_text(claim: Claim) -> String {
     let name = PURPOSES.iter().find(|(it, _)| *it == claim.purpose);
     let text = name.map(|(_, name)| format!("{name}:{:x}:{}", claim.places.0, claim.fee.0));

@@ -1,5 +1,5 @@
-//! The table of payment providers. A new one is a module that implements [`PaymentGateway`](crate::PaymentGateway), and an entry in
-//! [`PROVIDERS`].
+//! The table of payment providers. A new one is a module that implements [`PaymentGateway`](crate::PaymentGateway), and
+//! an entry in [`PROVIDERS`].
 
 use crate::{Provider, adyen, sandbox, stripe};
 
@@ -31,8 +31,8 @@ mod tests {
         }
     }
 
-    /// Only `lib.rs` and `providers.rs` may name a provider outside its own module, the tests, and `usher serve`, which asks for
-    /// Stripe's keys.
+    /// Only `lib.rs` and `providers.rs` may name a provider outside its own module, the tests, and `usher serve`, which
+    /// asks for Stripe's keys.
     #[test]
     fn no_other_code_knows_a_provider() {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");

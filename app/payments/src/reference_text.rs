@@ -1,4 +1,5 @@
-//! Serialization of a [`PaymentRef`] as its text, for `#[serde(with)]`. The ledger's types have no encoding of their own.
+//! Serialization of a [`PaymentRef`] as its text, for `#[serde(with)]`. The ledger's types have no encoding of their
+//! own.
 
 use ledger::payments::PaymentRef;
 use serde::{Deserialize, Deserializer, Serializer};

@@ -1,7 +1,8 @@
 //! The payment worker's calls for refunds (ADR 0152).
 //!
-//! The claim of a sold order is checked before every call, also before a repetition. The check reads the payment, so a claim that an
-//! earlier call or a person has paid is not sent. A provider that cannot be read gets its call only after the ledger has noted it.
+//! The claim of a sold order is checked before every call, also before a repetition. The check reads the payment, so a
+//! claim that an earlier call or a person has paid is not sent. A provider that cannot be read gets its call only after
+//! the ledger has noted it.
 //!
 //! A payment that has bought nothing is returned whole, which cannot pay too much.
 
@@ -158,7 +159,8 @@ impl Worker<'_> {
         )
     }
 
-    /// Returns a payment that has bought nothing. A repeated key would only replay its first answer, so the refund is looked for first.
+    /// Returns a payment that has bought nothing. A repeated key would only replay its first answer, so the refund is
+    /// looked for first.
     pub(crate) async fn return_payment(self, call: &PaymentCall) -> GatewayAnswer {
         let reading = self.gateway.read_payment(&call.order, &call.reference);
         let Ok(reading) = reading.await else {

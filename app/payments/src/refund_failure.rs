@@ -1,5 +1,5 @@
-//! The rule that ends the retries of a failed refund. An abandoned refund of €30 becomes a debt of €30 to the buyer, which a clerk pays
-//! out.
+//! The rule that ends the retries of a failed refund. An abandoned refund of €30 becomes a debt of €30 to the buyer,
+//! which a clerk pays out.
 
 use std::time::Duration;
 
@@ -10,32 +10,34 @@ use crate::AttemptName;
 
 /// The number of failures at which a refund is abandoned. It is reached about four days after the first failure.
 const FAILURES_MAX: u8 = 10;
-/// The period within which most payment methods other than cards can be refunded. Usher has to track this limit itself, because Stripe
-/// documents no error code for a refund that comes too late.
+/// The period within which most payment methods other than cards can be refunded. Usher has to track this limit itself,
+/// because Stripe documents no error code for a refund that comes too late.
 const REFUND_PERIOD: Duration = Duration::from_hours(180 * 24);
 
-/// The failure reason of a refund that was refused because the payment itself failed after it was accepted, like an unpaid direct debit.
+/// The failure reason of a refund that was refused because the payment itself failed after it was accepted, like an
+/// unpaid direct debit.
 pub(crate) const PAYMENT_BOUNCED: &str = "payment_bounced";
 
 /// The prefix of a failure reason which means that the provider would refuse the refund again.
 pub(crate) const REFUND_REJECTED: &str = "rejected: ";
 /// The failure reason of a refund whose money the buyer's bank has already taken back with a chargeback.
 const PAYMENT_DISPUTED: &str = "charge_disputed";
-/// The payment provider's reasons for a failed refund which mean that the buyer's bank has already taken the payment back with a
-/// chargeback.
+/// The payment provider's reasons for a failed refund which mean that the buyer's bank has already taken the payment
+/// back with a chargeback.
 const DISPUTE_REASONS: [&str; 3] = [
     PAYMENT_DISPUTED,
     "charge_for_pending_refund_disputed",
     "refund_disputed_payment",
 ];
 
-/// The reason code of a refund that has failed because the merchant's account at the payment provider has too little money.
+/// The reason code of a refund that has failed because the merchant's account at the payment provider has too little
+/// money.
 const NO_FUNDS: &str = "insufficient_funds";
 /// The words, in lower case, with which Adyen reports that the merchant's account has too little money for a refund.
 const NO_FUNDS_TEXT: &str = "insufficient in-process funds";
 
-/// Failure reasons after which a refund is not retried. Reasons that concern disputes or a lack of funds are handled separately. The
-/// sandbox provider uses the same codes as Stripe wherever Stripe has one.
+/// Failure reasons after which a refund is not retried. Reasons that concern disputes or a lack of funds are handled
+/// separately. The sandbox provider uses the same codes as Stripe wherever Stripe has one.
 const FINAL_REASONS: [&str; 4] = [
     "charge_not_refundable",
     "refund_period_expired",
@@ -44,13 +46,14 @@ const FINAL_REASONS: [&str; 4] = [
     PAYMENT_BOUNCED,
 ];
 
-/// Whether a refund has failed because the provider's account has too little money, so that it can succeed after a top-up. `reason` is the
-/// stored failure reason: Usher's code, or Adyen's own text if release 0.5 has stored it.
+/// Whether a refund has failed because the provider's account has too little money, so that it can succeed after a
+/// top-up. `reason` is the stored failure reason: Usher's code, or Adyen's own text if release 0.5 has stored it.
 pub fn lacks_funds(reason: &str) -> bool {
     matches!(reason, NO_FUNDS | "balance_insufficient") || reason.to_lowercase().contains(NO_FUNDS_TEXT)
 }
 
-/// Converts Adyen's text about a refund that was refused, or has failed for good, into the failure reason that the ledger stores.
+/// Converts Adyen's text about a refund that was refused, or has failed for good, into the failure reason that the
+/// ledger stores.
 pub(crate) fn reason_of_text(text: &str) -> String {
     let words = text.to_lowercase();
     if words.contains(NO_FUNDS_TEXT) {
@@ -75,13 +78,14 @@ pub struct RefundFailure {
     pub reason: String,
     /// Whether the ledger has recorded a dispute for the order.
     pub is_disputed: bool,
-    /// Whether the payment's account awaits its reconciliation after a restore or a repair. The lost entries may then have seen this
-    /// failure, and staff may have paid the refund in another way, so it is not retried.
+    /// Whether the payment's account awaits its reconciliation after a restore or a repair. The lost entries may then
+    /// have seen this failure, and staff may have paid the refund in another way, so it is not retried.
     pub is_unreconciled: bool,
 }
 
 impl RefundFailure {
-    /// Builds the command that records the refund's failure in the ledger. `now_s` is the current time in seconds since the Unix epoch.
+    /// Builds the command that records the refund's failure in the ledger. `now_s` is the current time in seconds since
+    /// the Unix epoch.
     pub fn command(self, now_s: u64) -> Command {
         let AttemptName { number, opened_s } = self.attempt;
         if self.is_final(now_s) {

@@ -5,15 +5,15 @@ use ledger::{Command, Ledger, Money, OrderId};
 
 use crate::{AttemptName, failures_of_key};
 
-/// The payment provider's report of the result of one payment step, such as an authorization or a capture. The refunds of a sold
-/// order are reported as a [`RefundNotice`](crate::RefundNotice) instead.
+/// The payment provider's report of the result of one payment step, such as an authorization or a capture. The refunds
+/// of a sold order are reported as a [`RefundNotice`](crate::RefundNotice) instead.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ResultNotice {
     /// Usher's order id.
     pub order: String,
-    /// The idempotency key of the provider call whose result is reported. For a refund, this is a shortened form of the key. The short form
-    /// keeps the suffix that counts the refund's earlier failures. It omits all other suffixes, such as the suffix that identifies the
-    /// refunded tickets.
+    /// The idempotency key of the provider call whose result is reported. For a refund, this is a shortened form of the
+    /// key. The short form keeps the suffix that counts the refund's earlier failures. It omits all other suffixes,
+    /// such as the suffix that identifies the refunded tickets.
     pub key: String,
     /// The provider's payment id.
     pub reference: PaymentRef,
@@ -26,12 +26,12 @@ pub struct ResultNotice {
 }
 
 impl ResultNotice {
-    /// Returns the command that records the reported result of a provider call, or `None` if there is nothing to record. A `None` can be
-    /// trusted even on a replica that lags behind the leader.
+    /// Returns the command that records the reported result of a provider call, or `None` if there is nothing to
+    /// record. A `None` can be trusted even on a replica that lags behind the leader.
     ///
-    /// `drops` is set only if the order was found neither in the ledger nor in the archive. It is the number of events that the shard had
-    /// archived, read before the search of the archive. The ledger uses it to detect that the order may have been archived during the
-    /// search (see [`Command::RecordLatePayment`]).
+    /// `drops` is set only if the order was found neither in the ledger nor in the archive. It is the number of events
+    /// that the shard had archived, read before the search of the archive. The ledger uses it to detect that the order
+    /// may have been archived during the search (see [`Command::RecordLatePayment`]).
     pub fn command(&self, ledger: &Ledger, order: OrderId, name: AttemptName, drops: Option<u64>) -> Option<Command> {
         let (step, attempt, opened_s) = (self.step, name.number, Some(name.opened_s));
         let result = match self.failure.clone() {

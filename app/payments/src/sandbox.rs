@@ -1,8 +1,9 @@
 //! Gateway to the sandbox provider, a separate HTTP process that charges no money.
 //!
-//! HTTP status 200 is a success, and 402 is a definite refusal. Any other status leaves the outcome unknown, with one exception. The
-//! provider stores its response for each idempotency key, even a 500, and repeats that response for the same key. If a key gets a 500 twice
-//! and no payment exists under it, the gateway therefore knows that this key will never charge the buyer.
+//! HTTP status 200 is a success, and 402 is a definite refusal. Any other status leaves the outcome unknown, with one
+//! exception. The provider stores its response for each idempotency key, even a 500, and repeats that response for the
+//! same key. If a key gets a 500 twice and no payment exists under it, the gateway therefore knows that this key will
+//! never charge the buyer.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -48,8 +49,8 @@ struct SandboxGateway {
     webhook_secrets: Vec<Vec<u8>>,
     shop_url: String,
     orders_per_minute: Option<u32>,
-    /// A counter that is used to make new idempotency keys for retries of captures and cancellations. A retry needs a new key after an HTTP
-    /// 500, because the sandbox provider repeats that error for the old key.
+    /// A counter that is used to make new idempotency keys for retries of captures and cancellations. A retry needs a
+    /// new key after an HTTP 500, because the sandbox provider repeats that error for the old key.
     repeats: AtomicU64,
 }
 
@@ -81,7 +82,8 @@ pub(crate) fn connect(settings: &ProviderSettings, transport: Box<dyn Transport>
 }
 
 impl SandboxGateway {
-    /// Sends a request to the sandbox. Returns the status and the JSON body (`Null` if it has none); `None` if the outcome is unknown.
+    /// Sends a request to the sandbox. Returns the status and the JSON body (`Null` if it has none); `None` if the
+    /// outcome is unknown.
     async fn call(&self, method: &str, path: &str, key: &str, body: &str) -> Option<(u16, Value)> {
         // The shop's URL is not in the body, which has to be the same on every node.
         let headers = [("Idempotency-Key", key), ("Return-Url", &self.shop_url)];
@@ -144,8 +146,8 @@ impl SandboxGateway {
 
     /// Captures or cancels a payment.
     ///
-    /// The provider repeats a 500 response for the same idempotency key. The call is then retried with a new key, which is safe because a
-    /// payment can be captured or cancelled only once.
+    /// The provider repeats a 500 response for the same idempotency key. The call is then retried with a new key, which
+    /// is safe because a payment can be captured or cancelled only once.
     async fn change(&self, step: PaymentStep, call: &PaymentCall) -> GatewayAnswer {
         let path = format!("/v1/payments/{}/{}", call.reference, step_name(step));
         let mut key = call.key.clone();
@@ -176,8 +178,8 @@ impl SandboxGateway {
         GatewayAnswer::Unknown
     }
 
-    /// Requests a refund. After a stored 500, a new key could pay it twice, so the gateway looks for it among the payment's refunds.
-    /// `None` if the provider does not answer.
+    /// Requests a refund. After a stored 500, a new key could pay it twice, so the gateway looks for it among the
+    /// payment's refunds. `None` if the provider does not answer.
     async fn return_money(&self, call: &PaymentCall) -> Option<(GatewayAnswer, Option<ProviderRefund>)> {
         let path = format!("/v1/payments/{}/refund", call.reference);
         let mut content = json!({});
@@ -202,7 +204,8 @@ impl SandboxGateway {
         let payment = Payment::deserialize(&found).ok()?;
         let answer = match payment.refund_refusals.get(&call.key).cloned() {
             _ if payment.refund_keys.contains(&call.key) => done,
-            // A call for all that is left has nothing to do if the payment was refunded, and none succeeds after a bounce.
+            // A call for all that is left has nothing to do if the payment was refunded, and none succeeds after a
+            // bounce.
             _ if payment.status == ProviderState::Refunded && (call.amount.is_zero() || payment.bounce.is_some()) => {
                 payment.describe().answer_to(PaymentStep::Refund)
             }
@@ -231,7 +234,8 @@ impl SandboxGateway {
         }
     }
 
-    /// Fetches the JSON of a call's payment. `None` if the provider did not answer, `Some(None)` if it has no such payment.
+    /// Fetches the JSON of a call's payment. `None` if the provider did not answer, `Some(None)` if it has no such
+    /// payment.
     async fn find_json(&self, call: &PaymentCall) -> Option<Option<Value>> {
         let by_reference = !call.reference.is_empty();
         let path = if by_reference {
@@ -308,8 +312,9 @@ impl PaymentGateway for SandboxGateway {
         self.reserve(call).boxed()
     }
 
-    /// Returns the fingerprint that identifies a test card, for the purchase limit per card. For example, `pm_card_1` and `pm_card_2` count
-    /// as two different cards. Test payment methods without the prefix `pm_card_` have no fingerprint.
+    /// Returns the fingerprint that identifies a test card, for the purchase limit per card. For example, `pm_card_1`
+    /// and `pm_card_2` count as two different cards. Test payment methods without the prefix `pm_card_` have no
+    /// fingerprint.
     fn fingerprint<'a>(&'a self, method: &'a str) -> BoxFuture<'a, Option<String>> {
         let card = method.strip_prefix("pm_card_").map(str::to_owned);
         std::future::ready(card).boxed()
@@ -346,8 +351,8 @@ impl PaymentGateway for SandboxGateway {
         .boxed()
     }
 
-    /// Fetches a dispute's current state from the sandbox provider. If the sandbox does not know the dispute, for example because a tester
-    /// wrote the webhook by hand, the state in the webhook is returned.
+    /// Fetches a dispute's current state from the sandbox provider. If the sandbox does not know the dispute, for
+    /// example because a tester wrote the webhook by hand, the state in the webhook is returned.
     fn current_dispute<'a>(&'a self, notice: &'a DisputeNotice) -> BoxFuture<'a, Result<Dispute, String>> {
         async move {
             let origin = notice.origin.as_ref().ok_or("the order is not named")?;

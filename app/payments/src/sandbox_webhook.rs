@@ -1,4 +1,5 @@
-//! Parsing of the webhooks that Usher's sandbox payment provider sends. The simulated provider in tests uses the same format.
+//! Parsing of the webhooks that Usher's sandbox payment provider sends. The simulated provider in tests uses the same
+//! format.
 
 use ledger::Money;
 use ledger::payments::DisputeStatus;
@@ -10,16 +11,18 @@ use crate::{
     ProviderState, SIGNATURE_HEADER, step_name, verify_webhook,
 };
 
-/// The body of a sandbox webhook about a change of a payment. The JSON also has a field `id`, which is only for comparing logs.
+/// The body of a sandbox webhook about a change of a payment. The JSON also has a field `id`, which is only for
+/// comparing logs.
 #[derive(Debug, Deserialize)]
 pub struct SandboxWebhook {
-    /// The payment's new state, as in [`ProviderState::name`], or `refund_failed`, `charged_back`, `dispute_won`, `bounced` or
-    /// `refunds_expired`.
+    /// The payment's new state, as in [`ProviderState::name`], or `refund_failed`, `charged_back`, `dispute_won`,
+    /// `bounced` or `refunds_expired`.
     #[serde(rename = "type")]
     pub kind: String,
     /// Usher's order id.
     pub order: String,
-    /// The step that caused the change: `authorize`, `capture`, `cancel` or `refund`. If it is absent, it is derived from `type`.
+    /// The step that caused the change: `authorize`, `capture`, `cancel` or `refund`. If it is absent, it is derived
+    /// from `type`.
     pub step: Option<String>,
     /// The number of the payment attempt. It is only used if the number cannot be read from the idempotency key.
     pub attempt: Option<u8>,
@@ -33,7 +36,8 @@ pub struct SandboxWebhook {
     pub currency: Option<String>,
     /// The total refunded of the payment so far, in minor units.
     pub refunded: Option<u64>,
-    /// The idempotency key of the payment's authorization. It identifies the payment in webhooks about refunds that Usher did not request.
+    /// The idempotency key of the payment's authorization. It identifies the payment in webhooks about refunds that
+    /// Usher did not request.
     pub payment_key: Option<String>,
     /// Why a refund or a payment has failed, or why it is disputed.
     pub reason: Option<String>,

@@ -1,8 +1,8 @@
 //! Scheduling of due provider calls: limits on concurrent calls, and backoff for retries.
 //!
-//! Refunds may use at most half of the concurrent calls, because buyers wait for authorizations and captures but not for refunds. Retries
-//! are also limited to half, so that calls that keep failing cannot crowd out other buyers' payments. Each payment account has its own
-//! limits, so that an unresponsive account cannot delay other accounts.
+//! Refunds may use at most half of the concurrent calls, because buyers wait for authorizations and captures but not
+//! for refunds. Retries are also limited to half, so that calls that keep failing cannot crowd out other buyers'
+//! payments. Each payment account has its own limits, so that an unresponsive account cannot delay other accounts.
 
 use std::collections::{BTreeSet, HashMap};
 use std::time::Duration;
@@ -23,8 +23,8 @@ pub(crate) type Key = (OrderId, PaymentStep, u8);
 /// The information about a finished provider call that is needed to schedule the next try.
 pub(crate) struct Carried {
     pub(crate) key: Key,
-    /// Index of the log entry that has recorded the provider call's result, or 0 if none has. The call is not repeated until this replica
-    /// has applied that entry.
+    /// Index of the log entry that has recorded the provider call's result, or 0 if none has. The call is not repeated
+    /// until this replica has applied that entry.
     pub(crate) recorded_index: u64,
     /// Whether the result is expected by webhook, so that an early retry would not help.
     pub(crate) is_awaited: bool,
@@ -77,7 +77,8 @@ impl Schedule {
         }
     }
 
-    /// Chooses the provider calls to start now, and marks them as running. `applied` is the last log index that the ledger has applied.
+    /// Chooses the provider calls to start now, and marks them as running. `applied` is the last log index that the
+    /// ledger has applied.
     pub(crate) fn begin(&mut self, ledger: &Ledger, applied: u64, now: Instant) -> Vec<PaymentDue> {
         self.progress.retain(|(order, step, attempt), known| {
             known.calling
@@ -185,7 +186,8 @@ pub(crate) fn key(due: &PaymentDue) -> Key {
     (due.order, due.step, due.attempt)
 }
 
-/// Whether this is a refund of a sold order during the upgrade to cluster version 8. Nodes of the earlier release still send them.
+/// Whether this is a refund of a sold order during the upgrade to cluster version 8. Nodes of the earlier release still
+/// send them.
 fn awaits_version(ledger: &Ledger, key @ (order, _, attempt): &Key) -> bool {
     let is_sale = |it: &Attempt| it.is_online() && ledger.was_paid_with(*order, &it.reference);
     ledger.version() < version::REFUND_FACTS && is_refund(key) && ledger.attempt(*order, *attempt).is_some_and(is_sale)
@@ -337,8 +339,8 @@ mod tests {
         assert!(!begun.contains(&next[0]));
     }
 
-    /// The refunds of 100 orders may use at most half of the payment worker's concurrent calls to the provider. A new buyer's payment
-    /// therefore still starts at once.
+    /// The refunds of 100 orders may use at most half of the payment worker's concurrent calls to the provider. A new
+    /// buyer's payment therefore still starts at once.
     #[test]
     fn refunds_leave_room_for_the_payments_of_other_buyers() {
         let mut ledger = ledger();
@@ -378,8 +380,8 @@ mod tests {
         assert_eq!(schedule.begin(&ledger, 1, later).len(), 4);
     }
 
-    /// Regression: when the account has no money after a payout, the provider accepts refunds but delays them. These refunds used to count
-    /// as calls in progress. Once there were 128 of them, the shard started no further refunds.
+    /// Regression: when the account has no money after a payout, the provider accepts refunds but delays them. These
+    /// refunds used to count as calls in progress. Once there were 128 of them, the shard started no further refunds.
     #[test]
     fn refunds_that_the_provider_has_accepted_or_refused_are_not_under_way() {
         let mut ledger = ledger();

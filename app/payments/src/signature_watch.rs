@@ -1,8 +1,9 @@
 //! Detection of a wrong webhook secret.
 //!
-//! Anyone can send a wrong signature, so refusals alone prove nothing. A refusal is evidence only if it names a confirmed payment of an
-//! order that is newer than the account's last valid webhook. With the right secret, a valid webhook follows each such payment and
-//! removes the evidence. Repetitions do not prolong it, because it expires with the age of its order.
+//! Anyone can send a wrong signature, so refusals alone prove nothing. A refusal is evidence only if it names a
+//! confirmed payment of an order that is newer than the account's last valid webhook. With the right secret, a valid
+//! webhook follows each such payment and removes the evidence. Repetitions do not prolong it, because it expires with
+//! the age of its order.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};

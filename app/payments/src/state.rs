@@ -1,5 +1,5 @@
-//! The states that a payment can have at the payment provider. This module also translates a state into the result of a requested step,
-//! such as an authorization or a capture. No other module interprets these states.
+//! The states that a payment can have at the payment provider. This module also translates a state into the result of a
+//! requested step, such as an authorization or a capture. No other module interprets these states.
 
 use ledger::payments::AttemptState;
 use ledger::payments::{ActionUrl, PaymentRef, PaymentResult, PaymentStep};
@@ -66,8 +66,8 @@ pub struct ProviderPayment {
     pub state: ProviderState,
     /// Where the buyer has to confirm the payment; only in the state [`ProviderState::AwaitingBuyer`].
     pub action: Option<ActionUrl>,
-    /// The provider's reason for a bounce, which is a payment that failed after it had been accepted, such as a returned direct debit. It
-    /// is set only in the state [`ProviderState::Refunded`].
+    /// The provider's reason for a bounce, which is a payment that failed after it had been accepted, such as a
+    /// returned direct debit. It is set only in the state [`ProviderState::Refunded`].
     pub bounce: Option<String>,
 }
 
@@ -81,8 +81,8 @@ impl ProviderPayment {
         }
     }
 
-    /// Returns the step that has led to the payment's state, and its result: for example, a successful capture for a captured payment.
-    /// `None` while the payment is not decided.
+    /// Returns the step that has led to the payment's state, and its result: for example, a successful capture for a
+    /// captured payment. `None` while the payment is not decided.
     pub fn cause(&self) -> Option<(PaymentStep, PaymentResult)> {
         let done = || PaymentResult::Done {
             reference: self.reference.clone(),
@@ -102,11 +102,11 @@ impl ProviderPayment {
         })
     }
 
-    /// Returns the payment step and result that the ledger should record for this payment's state, like [`Self::cause`]. `known` is the
-    /// state of the payment attempt in the ledger.
+    /// Returns the payment step and result that the ledger should record for this payment's state, like
+    /// [`Self::cause`]. `known` is the state of the payment attempt in the ledger.
     ///
-    /// Some payment methods capture the money at once, while the ledger still waits for the authorization. This method then returns the
-    /// authorization instead of the capture, because the ledger has to record the authorization first.
+    /// Some payment methods capture the money at once, while the ledger still waits for the authorization. This method
+    /// then returns the authorization instead of the capture, because the ledger has to record the authorization first.
     pub fn cause_for(&self, known: Option<AttemptState>) -> Option<(PaymentStep, PaymentResult)> {
         use AttemptState::{Authorizing, AwaitingBuyer, Resuming};
         let (step, result) = self.cause()?;
@@ -118,14 +118,15 @@ impl ProviderPayment {
         }
     }
 
-    /// Derives the result of a payment step, such as a capture, from the payment's state at the provider. The provider must already have
-    /// received the call for `step`. If the state does not show the step's result yet, the answer is `GatewayAnswer::Unknown`.
+    /// Derives the result of a payment step, such as a capture, from the payment's state at the provider. The provider
+    /// must already have received the call for `step`. If the state does not show the step's result yet, the answer is
+    /// `GatewayAnswer::Unknown`.
     pub(crate) fn answer_to(&self, step: PaymentStep) -> GatewayAnswer {
         self.result_of(step).unwrap_or(GatewayAnswer::Unknown)
     }
 
-    /// Derives the result of the operation `step` (authorize, capture, cancel or refund) from the payment's state at the provider. Returns
-    /// `None` if the operation has not been carried out yet and is still possible.
+    /// Derives the result of the operation `step` (authorize, capture, cancel or refund) from the payment's state at
+    /// the provider. Returns `None` if the operation has not been carried out yet and is still possible.
     pub fn result_of(&self, step: PaymentStep) -> Option<GatewayAnswer> {
         use ProviderState as State;
         let reference = self.reference.clone();

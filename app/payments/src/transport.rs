@@ -7,8 +7,9 @@ use service_client::{Client, Error, Request};
 
 /// The connection to Stripe, which tests replace.
 pub trait Transport: Send + Sync {
-    /// Sends an HTTP request to the payment provider. The provider may receive the request twice. Returns the response's status and JSON
-    /// body, which is `Null` if there is no body. Returns `None` if it is unknown whether the provider has carried out the request.
+    /// Sends an HTTP request to the payment provider. The provider may receive the request twice. Returns the
+    /// response's status and JSON body, which is `Null` if there is no body. Returns `None` if it is unknown whether
+    /// the provider has carried out the request.
     fn send<'a>(&'a self, request: Request<'a>) -> BoxFuture<'a, Option<(u16, Value)>>;
 
     /// Checks that this node can connect to the provider, see [`crate::PaymentGateway::probe`].
@@ -24,8 +25,8 @@ impl Transport for Client {
 
     fn send<'a>(&'a self, request: Request<'a>) -> BoxFuture<'a, Option<(u16, Value)>> {
         async move {
-            // The provider may have closed an idle connection. Every call has an idempotency key or takes effect once for each
-            // payment, so it is repeated once on a new connection.
+            // The provider may have closed an idle connection. Every call has an idempotency key or takes effect once
+            // for each payment, so it is repeated once on a new connection.
             let answer = match self.call(&request).await {
                 Err(Error::Broken { .. }) => self.call(&request).await,
                 answer => answer,

@@ -5,7 +5,8 @@ use std::process::Command;
 
 pub(crate) const COMPILER: &str = "typescript@7.1.2";
 
-/// Runs a program in `folder`, and returns its output. If it fails, this panics with its errors and the source lines that they name.
+/// Runs a program in `folder`, and returns its output. If it fails, this panics with its errors and the source lines
+/// that they name.
 pub(crate) fn run(program: &mut Command, folder: &Path) -> String {
     let output = program.current_dir(folder).output().expect("node starts");
     let text = String::from_utf8_lossy(&output.stdout).into_owned();

@@ -8,7 +8,8 @@ use sha2::Sha256;
 
 /// Name of the HTTP header that carries a webhook's signature.
 pub const SIGNATURE_HEADER: &str = "usher-signature";
-/// The maximum age of a signature, in seconds. Older signatures are refused, so that a recorded webhook cannot be replayed later.
+/// The maximum age of a signature, in seconds. Older signatures are refused, so that a recorded webhook cannot be
+/// replayed later.
 const AGE_S_MAX: u64 = 300;
 const SIGNATURES_MAX: usize = 8;
 
@@ -18,8 +19,8 @@ pub fn webhook_signature(secret: &[u8], at_s: u64, body: &[u8]) -> String {
     format!("t={at_s},v1={}", text::hex(&tag.into_bytes()))
 }
 
-/// Verifies the signature header of a webhook. The header must contain a signature of `body` by one of `secrets`, and its timestamp must be
-/// within five minutes of `now`.
+/// Verifies the signature header of a webhook. The header must contain a signature of `body` by one of `secrets`, and
+/// its timestamp must be within five minutes of `now`.
 ///
 /// # Errors
 /// A text that explains why the signature is refused, for the error response.

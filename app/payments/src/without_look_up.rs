@@ -1,13 +1,14 @@
 //! The payment worker's calls to a payment provider that reports results only by webhook.
 //!
-//! The worker repeats a call with the same idempotency key until the call's webhook is recorded. However, the provider does not send a
-//! webhook again once the cluster has acknowledged it. The worker would therefore wait for ever in two cases:
+//! The worker repeats a call with the same idempotency key until the call's webhook is recorded. However, the provider
+//! does not send a webhook again once the cluster has acknowledged it. The worker would therefore wait for ever in two
+//! cases:
 //!
 //! - A restore from a backup has lost the record of the webhook.
 //! - The cluster has begun the same cancellation of a payment again after the webhook arrived.
 //!
-//! To end the wait, a call that the provider has accepted counts as done if no failure is reported within a day. A later reconciliation
-//! compares the recorded results with the provider's reports.
+//! To end the wait, a call that the provider has accepted counts as done if no failure is reported within a day. A
+//! later reconciliation compares the recorded results with the provider's reports.
 
 use std::time::Duration;
 

@@ -34,8 +34,8 @@ use crate::schedule::{Carried, Schedule, key};
 pub(crate) const RECORD_DEADLINE: Duration = Duration::from_secs(10);
 const NO_REPLICA_PAUSE: Duration = Duration::from_secs(1);
 
-/// The number of tries between two warnings about a provider call that is still due. The first warning comes after about a minute, and
-/// further ones every minute and a half.
+/// The number of tries between two warnings about a provider call that is still due. The first warning comes after
+/// about a minute, and further ones every minute and a half.
 const WARN_AFTER_TRIES: u32 = 16;
 
 /// The check before every refund of a sold order. It reads the payment, and may thereby change or end the claim.
@@ -44,20 +44,22 @@ pub type MayRefund = dyn Fn(OrderId) -> BoxFuture<'static, bool> + Send + Sync;
 /// Settings with which the payment worker calls payment providers.
 #[derive(Clone)]
 pub struct PaymentTerms {
-    /// The cluster id from which the idempotency keys of provider calls are derived. A cluster that was restored from a backup uses the id
-    /// of the original cluster.
+    /// The cluster id from which the idempotency keys of provider calls are derived. A cluster that was restored from a
+    /// backup uses the id of the original cluster.
     pub cluster: String,
     /// Concurrent calls per shard and account. With a provider that takes 0.5 s per call, a shard makes `2 * calls_max`
     /// calls per second.
     pub calls_max: usize,
-    /// Whether the cluster was restored from a backup. If so, every payment is looked up before a call, because the old cluster may have
-    /// changed it after the backup. Repeating a call would only return the provider's stored response, not the payment's present state.
+    /// Whether the cluster was restored from a backup. If so, every payment is looked up before a call, because the old
+    /// cluster may have changed it after the backup. Repeating a call would only return the provider's stored response,
+    /// not the payment's present state.
     pub restored: bool,
     pub find_payer: Arc<FindPayer>,
     pub may_refund: Arc<MayRefund>,
 }
 
-/// The payment worker of a shard: makes the provider calls that are due, and records their results, until the future is dropped.
+/// The payment worker of a shard: makes the provider calls that are due, and records their results, until the future is
+/// dropped.
 pub async fn serve_payments(
     backend: Arc<dyn SaleBackend>,
     accounts: impl Into<Accounts>,
@@ -153,8 +155,8 @@ impl Worker<'_> {
         }
         let name = due.account();
         let Some(own) = accounts.get(name) else {
-            // The obligation stays due until the operator has corrected the settings, or the probe that follows an unanswered call has
-            // moved the shard to another node.
+            // The obligation stays due until the operator has corrected the settings, or the probe that follows an
+            // unanswered call has moved the shard to another node.
             self.metrics.progress.begin();
             self.metrics.count_alarm();
             tracing::error!(order = %due.order, account = name, "payments.accounts lacks the account of a payment, or has another one under its name");
@@ -237,7 +239,8 @@ impl Worker<'_> {
         Ok(carried)
     }
 
-    /// Whether a call is about a test payment whose account has got other keys since. These must never be asked about it.
+    /// Whether a call is about a test payment whose account has got other keys since. These must never be asked about
+    /// it.
     fn has_lost_test_keys(self, due: &PaymentDue) -> Result<bool, NoReplica> {
         let (order, attempt) = (due.order, due.attempt);
         let is_test = read(self.backend, self.shard, |ledger, _| {
@@ -264,11 +267,11 @@ impl Worker<'_> {
         })
     }
 
-    /// Records a bounce that was discovered while a payment was being refunded, and returns the refund's outcome. A *bounce* is the failure
-    /// of a payment that was first accepted, such as an unpaid direct debit.
+    /// Records a bounce that was discovered while a payment was being refunded, and returns the refund's outcome. A
+    /// *bounce* is the failure of a payment that was first accepted, such as an unpaid direct debit.
     ///
-    /// The provider's webhook about the bounce may be late or lost. If the bounce were not recorded here, the failed refund of €100 would
-    /// become a debt of €100 to a buyer who has never paid.
+    /// The provider's webhook about the bounce may be late or lost. If the bounce were not recorded here, the failed
+    /// refund of €100 would become a debt of €100 to a buyer who has never paid.
     async fn record_bounce(self, due: &PaymentDue) -> Result<GatewayAnswer, NoReplica> {
         let sale = read(self.backend, self.shard, |ledger, _| {
             let paid = ledger.order(due.order).filter(|it| it.was_paid())?.attempts;
@@ -344,8 +347,8 @@ impl Worker<'_> {
         }
     }
 
-    /// Returns an upper bound for the age of the idempotency key of the provider call `due`. The age is counted from the opening of the
-    /// order, because the key cannot have been used earlier.
+    /// Returns an upper bound for the age of the idempotency key of the provider call `due`. The age is counted from
+    /// the opening of the order, because the key cannot have been used earlier.
     fn key_age(self, due: &PaymentDue, now: Timestamp) -> Result<Duration, NoReplica> {
         let opened = match due.opened_s {
             // Orders of earlier cluster versions do not have the time. The call is pending since its attempt began.
@@ -359,8 +362,8 @@ impl Worker<'_> {
         Ok(Duration::from_millis(now.since_ms(opened)))
     }
 
-    /// Whether the idempotency key of a provider call has expired according to the ledger's clock. The node's own clock is not used,
-    /// because a wrong clock must not cause a payment to be refused.
+    /// Whether the idempotency key of a provider call has expired according to the ledger's clock. The node's own clock
+    /// is not used, because a wrong clock must not cause a payment to be refused.
     fn has_expired(self, due: &PaymentDue) -> Result<bool, NoReplica> {
         let now = read(self.backend, self.shard, |ledger, _| ledger.now())?;
         Ok(self.key_age(due, now)? > self.gateway.terms().key_lifetime)
@@ -372,8 +375,8 @@ impl Worker<'_> {
             key: call_key(self.cluster, due, attempt_name(due)),
             order: text::id(due.order.0),
             amount: match due.step {
-                // The amount 0 returns whatever is left, because people may have refunded a part at the provider: 70 EUR of 100, if they
-                // have refunded 30.
+                // The amount 0 returns whatever is left, because people may have refunded a part at the provider: 70
+                // EUR of 100, if they have refunded 30.
                 PaymentStep::Refund if PaymentKind::of(due.attempt).is_order_charge() && !due.has_parts => Money::ZERO,
                 _ => due.amount,
             },
@@ -382,7 +385,8 @@ impl Worker<'_> {
             buyer,
             reference: due.reference.clone(),
             is_old: self.key_age(due, self.backend.now())? > self.gateway.terms().key_lifetime,
-            // The node's own clock can be wrong, but only that one advances while a cancellation waits in an idle shard.
+            // The node's own clock can be wrong, but only that one advances while a cancellation waits in an idle
+            // shard.
             now: match due.step {
                 PaymentStep::Authorize => read(self.backend, self.shard, |it, _| it.now())?,
                 _ => self.backend.now(),
@@ -410,7 +414,8 @@ impl Worker<'_> {
         }
         let is_first = due.reference.is_empty() && !due.resumes;
         if due.step == PaymentStep::Authorize && is_first && due.method.is_empty() {
-            // The order cost nothing when its buyer asked for the tickets, and another ticket type was chosen at the same time.
+            // The order cost nothing when its buyer asked for the tickets, and another ticket type was chosen at the
+            // same time.
             return GatewayAnswer::Refused {
                 reason: "no_payment_method".to_owned(),
             };
@@ -478,8 +483,8 @@ impl Worker<'_> {
         }
     }
 
-    /// Captures a payment as soon as it is authorized. This is wrong on purpose: only two injected bugs call it, in tests which check that
-    /// the simulator detects those bugs.
+    /// Captures a payment as soon as it is authorized. This is wrong on purpose: only two injected bugs call it, in
+    /// tests which check that the simulator detects those bugs.
     async fn capture_at_once(self, authorized: &GatewayAnswer, mut call: PaymentCall) {
         if let GatewayAnswer::Done { reference } = authorized {
             call.reference.clone_from(reference);
@@ -487,8 +492,8 @@ impl Worker<'_> {
         }
     }
 
-    /// Charges the buyer a second time, with a new idempotency key. This is the deliberate bug [`probes::Bug::CapturedAsNewPayment`], which
-    /// the simulator has to detect.
+    /// Charges the buyer a second time, with a new idempotency key. This is the deliberate bug
+    /// [`probes::Bug::CapturedAsNewPayment`], which the simulator has to detect.
     async fn charge_again(self, mut call: PaymentCall) -> GatewayAnswer {
         call.key.push_str(".again");
         call.reference = PaymentRef::default();
@@ -519,8 +524,8 @@ impl Worker<'_> {
     }
 }
 
-/// Converts a provider's answer into a metrics label and the `PaymentResult` to record in the log. The result is `Unknown` if the
-/// provider's payment id is too long.
+/// Converts a provider's answer into a metrics label and the `PaymentResult` to record in the log. The result is
+/// `Unknown` if the provider's payment id is too long.
 fn result_of(answer: GatewayAnswer, order: OrderId) -> (&'static str, PaymentResult) {
     match answer {
         GatewayAnswer::Done { reference } if reference.len() > PROVIDER_REFERENCE_BYTES_MAX => {
@@ -544,7 +549,8 @@ fn result_of(answer: GatewayAnswer, order: OrderId) -> (&'static str, PaymentRes
     }
 }
 
-/// The outcome of a call about a test payment that can no longer be made. The payment buys nothing, and has no money to return.
+/// The outcome of a call about a test payment that can no longer be made. The payment buys nothing, and has no money to
+/// return.
 fn end_test_call(due: &PaymentDue, role: &Role) -> Sent {
     match (due.step, role) {
         // Voiding the order covers the claim.
@@ -565,8 +571,8 @@ fn attempt_name(due: &PaymentDue) -> AttemptName {
     }
 }
 
-/// Decides the result of a payment step after a look-up has shown that the provider does not know the payment. For example, a cancellation
-/// counts as done. Returns `None` if the provider still has to be called.
+/// Decides the result of a payment step after a look-up has shown that the provider does not know the payment. For
+/// example, a cancellation counts as done. Returns `None` if the provider still has to be called.
 fn result_without_payment(step: PaymentStep, has_expired: bool) -> Option<GatewayAnswer> {
     match step {
         // The order has ended long ago.

@@ -39,8 +39,8 @@ pub struct Address {
 }
 
 impl Address {
-    /// Parses an address. Spaces around it are ignored, and an internationalised domain is converted (RFC 5891). For what people
-    /// type there is [`Address::typed`].
+    /// Parses an address. Spaces around it are ignored, and an internationalised domain is converted (RFC 5891). For
+    /// what people type there is [`Address::typed`].
     pub fn parse(text: &str) -> Option<Self> {
         let text = text.trim();
         let options = Options::default()
@@ -63,8 +63,8 @@ impl Address {
         (valid.is_ok() && !local.contains('"')).then_some(address)
     }
 
-    /// Checks that SMTP can carry the address: its domain is a host name (RFC 5321 §4.1.2) and no IP address, and it is short enough
-    /// with the domain in ASCII. Parsing accepts more, because existing accounts can have such addresses.
+    /// Checks that SMTP can carry the address: its domain is a host name (RFC 5321 §4.1.2) and no IP address, and it is
+    /// short enough with the domain in ASCII. Parsing accepts more, because existing accounts can have such addresses.
     ///
     /// # Errors
     /// Why mail servers refuse it.
@@ -84,8 +84,8 @@ impl Address {
 
     /// The same text for all spellings that reach one mailbox, so that limits per person apply to all of them.
     ///
-    /// Tags (`name+tag@`) are removed only for providers that are known to ignore them: elsewhere `name+tag@` may belong
-    /// to somebody else.
+    /// Tags (`name+tag@`) are removed only for providers that are known to ignore them: elsewhere `name+tag@` may
+    /// belong to somebody else.
     pub fn canonical(&self) -> String {
         let local = self.local.to_lowercase();
         let domain = match self.domain.as_str() {
@@ -103,8 +103,9 @@ impl Address {
         format!("{mailbox}@{domain}")
     }
 
-    /// The address without its +tag at any domain, and without the differences that its provider ignores. Accounts with the same
-    /// mailbox share the limits of a sale. Unlike [`Self::canonical`], it decides about no access, and can change between releases.
+    /// The address without its +tag at any domain, and without the differences that its provider ignores. Accounts with
+    /// the same mailbox share the limits of a sale. Unlike [`Self::canonical`], it decides about no access, and can
+    /// change between releases.
     pub fn mailbox(&self) -> Self {
         let tagged = self.local.split_once('+').filter(|it| !it.0.is_empty());
         let name = tagged.map_or(&*self.local, |(name, _)| name);

@@ -24,7 +24,8 @@ impl People {
         self.answers.get(&(person, order))
     }
 
-    /// The answers of people from this id on, in the order of the people. Some belong to orders of nobody who has an account.
+    /// The answers of people from this id on, in the order of the people. Some belong to orders of nobody who has an
+    /// account.
     pub fn answers_from(&self, from: BuyerId) -> impl Iterator<Item = (BuyerId, &Answers)> {
         let answers = self.answers.range((from, OrderId(0))..);
         answers.map(|((person, _), answers)| (*person, answers))

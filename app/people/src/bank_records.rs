@@ -1,7 +1,8 @@
-//! Encrypted records of a house's bank account: imported entries, the payer of each order, and outgoing transfers (ADR 0140).
+//! Encrypted records of a house's bank account: imported entries, the payer of each order, and outgoing transfers (ADR
+//! 0140).
 //!
-//! The store does not interpret them. It saves several at once if none has changed since it was read, which lets concurrent imports
-//! agree on the entry that pays an order.
+//! The store does not interpret them. It saves several at once if none has changed since it was read, which lets
+//! concurrent imports agree on the entry that pays an order.
 
 use std::collections::BTreeSet;
 
@@ -44,8 +45,8 @@ impl Row for BankRecord {
 }
 
 impl BankRecord {
-    /// Records whose ids differ only in these bits are a group. An erasure that deletes the party of one deletes those of all, so
-    /// several buyers can be tied to one party.
+    /// Records whose ids differ only in these bits are a group. An erasure that deletes the party of one deletes those
+    /// of all, so several buyers can be tied to one party.
     pub const GROUP_BITS: u8 = 0x3f;
 
     pub(crate) fn key(&self) -> (HouseId, u128) {
@@ -113,7 +114,8 @@ impl People {
         true
     }
 
-    /// Deletes the payers of a person's orders, or of one. The records stay, so that their entries are not imported again.
+    /// Deletes the payers of a person's orders, or of one. The records stay, so that their entries are not imported
+    /// again.
     pub(crate) fn forget_payers_of(&mut self, version: u16, person: BuyerId, order: Option<OrderId>) {
         let records = self.bank_records_of(person);
         let records = records.filter(|it| !it.party.is_empty());

@@ -55,7 +55,8 @@ const SHARED: [(Store, &str, &str); 13] = [
 /// Calls its argument with a state machine, under the lock of the replica.
 pub type Reader<'a, T> = &'a dyn Fn(&mut dyn FnMut(&T));
 
-/// Visits all records of a table, and releases the lock after each page. Records that are added or removed meanwhile may be missed.
+/// Visits all records of a table, and releases the lock after each page. Records that are added or removed meanwhile
+/// may be missed.
 pub fn visit_in_pages<T, K: Ord + Copy, V>(
     read: Reader<'_, T>,
     table: fn(&T) -> &BTreeMap<K, V>,

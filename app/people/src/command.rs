@@ -1,4 +1,5 @@
-//! The commands of the people's store, their acceptances and their rejections. A repeated command gets the same acceptance.
+//! The commands of the people's store, their acceptances and their rejections. A repeated command gets the same
+//! acceptance.
 
 use bytes::Bytes;
 use ledger::{BuyerId, EventId, OrderId, TicketId, Timestamp};
@@ -37,8 +38,8 @@ pub const PASSKEY_SESSIONS_VERSION: u16 = 5;
 pub const CUSTOMERS_VERSION: u16 = 5;
 /// The cluster version from which on the customer of a single order can be erased.
 pub const CUSTOMERS_ERASED_VERSION: u16 = 6;
-/// The cluster version from which on every erasure is listed, other people cannot undo it, and it locks the memberships that a
-/// passkey has protected.
+/// The cluster version from which on every erasure is listed, other people cannot undo it, and it locks the memberships
+/// that a passkey has protected.
 pub(crate) const ERASURE_FINAL_VERSION: u16 = 5;
 /// The cluster version from which on invitations are counted, and a person's houses are ordered by them.
 pub(crate) const INVITATIONS_COUNTED_VERSION: u16 = 5;
@@ -49,11 +50,14 @@ const MEMBER_EVENTS_VERSION: u16 = 5;
 pub(crate) const MISSED_COUNTED_VERSION: u16 = 5;
 /// The cluster version from which on the last activity of people is recorded, and accounts can expire.
 pub const RETENTION_VERSION: u16 = 5;
-/// The cluster version from which on a changed profile has more room for the names and languages that issued documents state.
+/// The cluster version from which on a changed profile has more room for the names and languages that issued documents
+/// state.
 pub const PROFILE_HISTORY_VERSION: u16 = 6;
-/// The cluster version from which on records count towards the shares of houses, and those of ended reservations are deleted.
+/// The cluster version from which on records count towards the shares of houses, and those of ended reservations are
+/// deleted.
 pub const SHARES_VERSION: u16 = 6;
-/// The cluster version from which on codes have priorities and a higher cap, and their mails are written when they are sent.
+/// The cluster version from which on codes have priorities and a higher cap, and their mails are written when they are
+/// sent.
 pub const CODE_QUEUE_VERSION: u16 = 6;
 /// The cluster version that introduced the import of bank statements.
 pub const BANK_RECORDS_VERSION: u16 = 6;
@@ -87,8 +91,8 @@ pub enum PeopleCommand {
         /// `None` below cluster version 6: `mail` is the whole mail.
         priority: Option<CodePriority>,
     },
-    /// A person has entered a code. The API server that received it has compared it, because only servers have the key from
-    /// which codes are derived; the log counts the tries.
+    /// A person has entered a code. The API server that received it has compared it, because only servers have the key
+    /// from which codes are derived; the log counts the tries.
     EnterCode {
         sign_in: SignInId,
         is_right: bool,
@@ -190,8 +194,8 @@ pub enum PeopleCommand {
         /// As in `AddNote`.
         until: Timestamp,
     },
-    /// Erases what the box office has entered for an order. Its customer is known only by the address of `SetMailTo`, so an erasure
-    /// of that person does not find it.
+    /// Erases what the box office has entered for an order. Its customer is known only by the address of `SetMailTo`,
+    /// so an erasure of that person does not find it.
     EraseCustomer {
         /// The buyer: a mistyped address, or none.
         person: BuyerId,
@@ -232,7 +236,8 @@ pub enum PeopleCommand {
         person: BuyerId,
         orders: Vec<OrderId>,
     },
-    /// Another command, whose records count towards the shares of a house. Above a share it is rejected as if the table were full.
+    /// Another command, whose records count towards the shares of a house. Above a share it is rejected as if the table
+    /// were full.
     ForHouse {
         house: HouseId,
         /// Never `ForHouse` itself.
@@ -267,10 +272,12 @@ pub enum PeopleCommand {
         person: BuyerId,
         order: OrderId,
         address: InvoiceAddress,
-        /// What has to be stored at present, with the default value for no address. `None` below cluster version 5: no comparison.
+        /// What has to be stored at present, with the default value for no address. `None` below cluster version 5: no
+        /// comparison.
         expected: Option<InvoiceAddress>,
     },
-    /// Puts somebody on the standby list of a sold-out event. Whoever is on it keeps their place, and can change their wish.
+    /// Puts somebody on the standby list of a sold-out event. Whoever is on it keeps their place, and can change their
+    /// wish.
     JoinStandby {
         event: EventId,
         person: BuyerId,
@@ -314,7 +321,8 @@ pub enum PeopleCommand {
     Erase {
         person: BuyerId,
     },
-    /// Like `Erase`, for those of `persons` whose retention period has ended at this entry: see [`crate::People::expired_account`].
+    /// Like `Erase`, for those of `persons` whose retention period has ended at this entry: see
+    /// [`crate::People::expired_account`].
     EraseExpired {
         persons: Vec<BuyerId>,
         periods: AccountPeriods,
@@ -467,8 +475,8 @@ fn member_version(role: HouseRole, events: &[EventId]) -> u16 {
     newest_version(HOUSES_VERSION, fields)
 }
 
-/// The newest cluster version among `base` and the fields that are set. Each pair states whether a field is set, and the version that
-/// introduced the field.
+/// The newest cluster version among `base` and the fields that are set. Each pair states whether a field is set, and
+/// the version that introduced the field.
 pub fn newest_version(base: u16, fields: impl IntoIterator<Item = (bool, u16)>) -> u16 {
     let versions = fields
         .into_iter()

@@ -1,7 +1,8 @@
 //! Consent of people to the news of houses.
 //!
-//! A consent is a record of its own, so a change of the person's profile never touches it. A revocation replaces the consent and is
-//! kept as long as an erasure is listed. It refuses a late repetition of the consent, and a restore applies it to an older backup.
+//! A consent is a record of its own, so a change of the person's profile never touches it. A revocation replaces the
+//! consent and is kept as long as an erasure is listed. It refuses a late repetition of the consent, and a restore
+//! applies it to an older backup.
 //!
 //! A record has the time and the wording, which a house must be able to prove. In the profile, an export would have to
 //! decrypt every person. In an order or a roster, an erasure would not reach it. Pages store it in the background, so a

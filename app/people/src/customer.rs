@@ -1,7 +1,8 @@
 //! Customers of box offices: the name and address that a clerk has entered for an order.
 //!
-//! Anyone can enter any address, so the entry belongs to the order and not to the owner's profile. It takes the profile's place for
-//! this order. An erasure empties the entry and keeps its key, so that the order does not get a profile that is created later.
+//! Anyone can enter any address, so the entry belongs to the order and not to the owner's profile. It takes the
+//! profile's place for this order. An erasure empties the entry and keeps its key, so that the order does not get a
+//! profile that is created later.
 //!
 //! All houses share a profile. If the counter showed or created one, a house could read a stranger's name, and its
 //! entry would reach other houses. One entry per person and house would let a later entry change earlier receipts. The
@@ -18,7 +19,8 @@ use crate::owners::{Record, Store};
 use crate::{People, PeopleAcceptance, PeopleOutcome, PeopleRejection};
 
 impl People {
-    /// The encrypted profile that a box office has entered for this person and order. Empty if the person was erased since.
+    /// The encrypted profile that a box office has entered for this person and order. Empty if the person was erased
+    /// since.
     pub fn customer(&self, person: BuyerId, order: OrderId) -> Option<&Bytes> {
         self.customers.get(&(person, order))
     }
@@ -59,7 +61,8 @@ impl People {
         }
     }
 
-    /// Exchanges and changed reservations copy an entry byte for byte, so orders with an equal one have the same customer.
+    /// Exchanges and changed reservations copy an entry byte for byte, so orders with an equal one have the same
+    /// customer.
     pub(crate) fn erase_customer(&mut self, version: u16, person: BuyerId, order: OrderId) -> PeopleOutcome {
         let entered = self.customer(person, order);
         let copies = self.customers_of(person);

@@ -1,11 +1,12 @@
 //! Houses: people who run events together, and what each of them may do.
 //!
-//! A house has the id of whoever has founded it. Its members are recorded from the first invitation on; before, its founder is
-//! alone and needs no record. A member is known by the keyed hash of an e-mail address, so an invitation holds as soon as the
-//! owner of that address signs in. A recorded house always has a member with the role [`HouseRole::Everything`].
+//! A house has the id of whoever has founded it. Its members are recorded from the first invitation on; before, its
+//! founder is alone and needs no record. A member is known by the keyed hash of an e-mail address, so an invitation
+//! holds as soon as the owner of that address signs in. A recorded house always has a member with the role
+//! [`HouseRole::Everything`].
 //!
-//! Every change names the revision of the member on which it is based. So a command that arrives late, after somebody has repeated
-//! it, can neither bring a removed member back nor give an earlier role again.
+//! Every change names the revision of the member on which it is based. So a command that arrives late, after somebody
+//! has repeated it, can neither bring a removed member back nor give an earlier role again.
 
 use std::ops::RangeInclusive;
 
@@ -61,16 +62,18 @@ impl HouseRole {
 pub struct Member {
     /// `None`: removed. Such an entry is kept for [`REMOVED_MEMBER_MS`].
     pub role: Option<HouseRole>,
-    /// The only events at which the role applies. Empty: all. The id of a deleted event stays, so that the limit does too.
+    /// The only events at which the role applies. Empty: all. The id of a deleted event stays, so that the limit does
+    /// too.
     pub events: Vec<EventId>,
     /// From 1; every change adds 1.
     pub revision: u64,
-    /// The address or name under which other members know this one, encrypted by [`crate::secrets::PeopleSecrets::seal`]. Empty
-    /// after the person was removed or erased.
+    /// The address or name under which other members know this one, encrypted by
+    /// [`crate::secrets::PeopleSecrets::seal`]. Empty after the person was removed or erased.
     pub contact: Bytes,
     /// The time of the latest change.
     pub changed_at: Timestamp,
-    /// Position among the person's houses: a later invitation gets a higher one. 0 for invitations below cluster version 5.
+    /// Position among the person's houses: a later invitation gets a higher one. 0 for invitations below cluster
+    /// version 5.
     pub rank: u64,
     /// Invitations since this entry was created, each of which has sent a mail.
     pub invitations: u8,
@@ -335,8 +338,8 @@ impl People {
         role == StaffRole::Organizer && self.houses_of(person).next().is_some()
     }
 
-    /// The last admin stays a member without a name, so that the house does not lose its events. With `locks`, that membership is
-    /// locked: see [`Member::is_locked`].
+    /// The last admin stays a member without a name, so that the house does not lose its events. With `locks`, that
+    /// membership is locked: see [`Member::is_locked`].
     pub(crate) fn forget_member(&mut self, person: BuyerId, locks: bool) {
         let houses: Vec<_> = self.memberships(person).map(|(house, _)| house).collect();
         for house in houses {

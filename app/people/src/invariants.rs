@@ -1,4 +1,5 @@
-//! Invariants of the people's store. They hold after every command at every cluster version; checking them reads the whole store.
+//! Invariants of the people's store. They hold after every command at every cluster version; checking them reads the
+//! whole store.
 
 use std::collections::BTreeSet;
 

@@ -1,7 +1,7 @@
 //! The company to which an invoice is addressed, encrypted and by order.
 //!
-//! The address belongs to the buyer. Until its invoice was made, it is deleted with the buyer's other data. Afterwards the law of
-//! keeping books requires it, so it stays until its own end.
+//! The address belongs to the buyer. Until its invoice was made, it is deleted with the buyer's other data. Afterwards
+//! the law of keeping books requires it, so it stays until its own end.
 
 use bytes::Bytes;
 use ledger::{BuyerId, OrderId, Timestamp};

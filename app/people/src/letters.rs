@@ -1,7 +1,7 @@
 //! Letters: one text of an organizer for many people, sent to each of them once.
 //!
-//! A letter comes with its recipients, who can be too many for one command. It is sent when the last part of them is there, and a
-//! repeated command adds nobody to it then.
+//! A letter comes with its recipients, who can be too many for one command. It is sent when the last part of them is
+//! there, and a repeated command adds nobody to it then.
 
 use std::collections::{BTreeMap, BTreeSet};
 

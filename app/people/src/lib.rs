@@ -1,13 +1,13 @@
-//! People who buy tickets or run events: profiles, sign-ins by a code sent by e-mail, sessions, staff roles, members of houses,
-//! standby lists, consent to news and outgoing mail, as a pure state machine ([`People`]).
+//! People who buy tickets or run events: profiles, sign-ins by a code sent by e-mail, sessions, staff roles, members of
+//! houses, standby lists, consent to news and outgoing mail, as a pure state machine ([`People`]).
 //!
 //! Personal data is here and never in the ledger, which knows a person only by a keyed hash of the e-mail address
 //! ([`secrets::PeopleSecrets::person_id`]). Profiles and mails are encrypted before they are proposed, so that logs,
 //! snapshots and backups contain no readable personal data. A person can be erased; the list of erased people
 //! ([`People::erased`]) is kept outside backups, because a restore has to erase them again.
 //!
-//! The system group replicates this state beside the catalogue (ADR 0024). Like the ledger, it has no clock, no randomness
-//! and no I/O: a command contains everything that its outcome depends on.
+//! The system group replicates this state beside the catalogue (ADR 0024). Like the ledger, it has no clock, no
+//! randomness and no I/O: a command contains everything that its outcome depends on.
 
 pub mod address;
 mod answers;
@@ -74,7 +74,8 @@ pub use state::People;
 pub use typed_address::NotAnAddress;
 pub use wallet_pass::{PassNotice, WalletDeviceId, WalletPass};
 
-/// Private parts that `app/people/tests/table.rs` tests on their own. Inline tests would make cargo compile this crate twice.
+/// Private parts that `app/people/tests/table.rs` tests on their own. Inline tests would make cargo compile this crate
+/// twice.
 #[doc(hidden)]
 pub mod parts {
     pub use crate::table::{Row, Table};

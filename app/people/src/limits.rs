@@ -11,14 +11,15 @@ pub const CODE_DIGITS_UNDER_ATTACK: u8 = 9;
 /// Wrong codes within [`CODES_WINDOW_MS`], of all people, that mistakes explain: of 100,000 people who sign in, one in
 /// a hundred mistypes a code.
 pub const WRONG_CODES_USUAL: usize = 1_000;
-/// Wrong codes that can be entered for one sign-in. Five tries guess a code of six digits with a probability of 1 in 200,000.
+/// Wrong codes that can be entered for one sign-in. Five tries guess a code of six digits with a probability of 1 in
+/// 200,000.
 pub const CODE_TRIES: u8 = 5;
 /// A code is not sent any more when it is valid for less than this: it has to arrive, and to be typed.
 pub const CODE_DELIVERY_MS: u64 = 60_000;
 /// Codes that one address can request from one network within [`CODES_WINDOW_MS`].
 pub const CODES_PER_PERSON_MAX: usize = 6;
-/// The same for all networks together. Above it, a network that has not asked before still gets one code, so that nobody can
-/// keep the owner of an address out.
+/// The same for all networks together. Above it, a network that has not asked before still gets one code, so that
+/// nobody can keep the owner of an address out.
 pub const CODES_PER_PERSON_OF_ALL: usize = 30;
 pub const CODES_WINDOW_MS: u64 = 30 * 60_000;
 /// Sign-ins within the window, of all people.
@@ -27,16 +28,16 @@ pub const SIGN_INS_MAX: usize = 6_000_000;
 const EARLIER_SIGN_INS_MAX: usize = 2_000_000;
 /// How long a session can be renewed.
 pub const SESSION_MS: u64 = 30 * 24 * 3_600_000;
-/// How long the store knows a session that has ended. A repetition of the command that started it can arrive late, and must
-/// not start it again.
+/// How long the store knows a session that has ended. A repetition of the command that started it can arrive late, and
+/// must not start it again.
 pub const ENDED_SESSION_MS: u64 = CODES_WINDOW_MS;
 /// Sessions of one person. A new one ends the oldest.
 pub const SESSIONS_PER_PERSON_MAX: usize = 16;
 pub const SESSIONS_MAX: usize = 5_000_000;
 pub const PERSONS_MAX: usize = 10_000_000;
 pub const PASSKEYS_PER_PERSON_MAX: usize = 16;
-/// Removed passkeys that the store knows of one person. A repetition of the command that added one can arrive late, and must
-/// not add it again.
+/// Removed passkeys that the store knows of one person. A repetition of the command that added one can arrive late, and
+/// must not add it again.
 pub const REMOVED_PASSKEYS_MAX: usize = 4 * PASSKEYS_PER_PERSON_MAX;
 /// Id, public key or encrypted name of a passkey. An id has at most 1,023 bytes (WebAuthn Level 3, 4).
 pub const PASSKEY_PART_BYTES_MAX: usize = 1_023;
@@ -48,8 +49,8 @@ pub const CHANGED_PROFILE_BYTES_MAX: usize = 32 << 10;
 pub const ANSWERS_BYTES_MAX: usize = 512 << 10;
 /// Orders with answers.
 pub const ANSWERED_ORDERS_MAX: usize = 10_000_000;
-/// Orders for which a box office has entered an email address. An erased entry keeps its key, so this is sized for ten years: 2,700
-/// a day.
+/// Orders for which a box office has entered an email address. An erased entry keeps its key, so this is sized for ten
+/// years: 2,700 a day.
 pub const CUSTOMERS_MAX: usize = 10_000_000;
 /// Houses that one organizer can found. A founder who leaves a house gets the next one.
 pub const HOUSES_PER_FOUNDER_MAX: usize = 16;
@@ -61,7 +62,8 @@ pub const EVENTS_PER_MEMBER_MAX: usize = 100;
 pub const MEMBERS_PER_HOUSE_MAX: usize = 200;
 /// Members of one house with those who were removed within [`REMOVED_MEMBER_MS`].
 pub const REMOVED_PER_HOUSE_MAX: usize = 1_000;
-/// How long the store knows a removed member. A repetition of the invitation can arrive late, and must not invite them again.
+/// How long the store knows a removed member. A repetition of the invitation can arrive late, and must not invite them
+/// again.
 pub const REMOVED_MEMBER_MS: u64 = 24 * 3_600_000;
 /// Members of all houses.
 pub const HOUSE_MEMBERS_MAX: usize = 1_000_000;
@@ -140,7 +142,8 @@ pub fn changed_profile_bytes_max(version: u16) -> usize {
     }
 }
 
-/// Limits on numbers of records, named after the constants above. Every replica uses the defaults; tests lower them to reach them.
+/// Limits on numbers of records, named after the constants above. Every replica uses the defaults; tests lower them to
+/// reach them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
     pub codes_per_person: usize,

@@ -42,7 +42,8 @@ pub struct QueuedCode {
 pub struct Mail {
     /// The recipient. The mail is deleted if the person is erased before it is sent.
     pub person: BuyerId,
-    /// Address, subject and text, encrypted by [`crate::secrets::PeopleSecrets::seal`]. With `code`, only what its sign-in lacks.
+    /// Address, subject and text, encrypted by [`crate::secrets::PeopleSecrets::seal`]. With `code`, only what its
+    /// sign-in lacks.
     pub content: Bytes,
     /// The mail is of no use after this time, and is deleted.
     pub until: Timestamp,
@@ -64,8 +65,8 @@ impl People {
         self.mails.iter().map(|(number, mail)| (*number, mail))
     }
 
-    /// The numbers of the mails of each house, and of those without one, except [`Self::codes`]. The newest are first: a person who has
-    /// just asked is waiting.
+    /// The numbers of the mails of each house, and of those without one, except [`Self::codes`]. The newest are first:
+    /// a person who has just asked is waiting.
     pub fn mail_queues(&self) -> impl Iterator<Item = impl Iterator<Item = u64>> {
         let queues = self.owners.queues(Store::Mails);
         queues.map(|queue| queue.iter().rev().map(|record| record.number))

@@ -1,5 +1,5 @@
-//! The box office's file on an order: clerks' notes, an email address that replaces the buyer's, and the tickets that were printed
-//! although the event has rotating codes.
+//! The box office's file on an order: clerks' notes, an email address that replaces the buyer's, and the tickets that
+//! were printed although the event has rotating codes.
 //!
 //! All of it is about the buyer, so it is deleted with the buyer's other data, or some time after the event.
 

@@ -1,7 +1,7 @@
 //! Index of the house for which each record was stored (ADR 0126).
 //!
-//! A record gets its house from [`PeopleCommand::ForHouse`](crate::PeopleCommand::ForHouse), and keeps it until it is deleted. Sign-in
-//! codes and records from before cluster version 6 have none. `house_shares` decides with this index.
+//! A record gets its house from [`PeopleCommand::ForHouse`](crate::PeopleCommand::ForHouse), and keeps it until it is
+//! deleted. Sign-in codes and records from before cluster version 6 have none. `house_shares` decides with this index.
 
 use std::collections::{BTreeMap, BTreeSet};
 

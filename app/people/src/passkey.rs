@@ -1,7 +1,8 @@
-//! Passkeys (WebAuthn): keys with which people sign in without a mail. The private key never leaves the person's device.
+//! Passkeys (WebAuthn): keys with which people sign in without a mail. The private key never leaves the person's
+//! device.
 //!
-//! Staff and members of houses who have a passkey get their role only with a passkey: a mailbox alone must not be enough to refund
-//! a stadium. Taking the last role away also removes the passkeys, for people who have lost theirs.
+//! Staff and members of houses who have a passkey get their role only with a passkey: a mailbox alone must not be
+//! enough to refund a stadium. Taking the last role away also removes the passkeys, for people who have lost theirs.
 
 use bytes::Bytes;
 use ledger::{BuyerId, Timestamp};

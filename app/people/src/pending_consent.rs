@@ -1,7 +1,7 @@
 //! Consent to news that waits for the payment of an order.
 //!
-//! It is stored before the payment begins, and counts for nothing yet. The store does not know orders, so a job reads each order in its
-//! shard, gives the consent if it was sold, and removes the record.
+//! It is stored before the payment begins, and counts for nothing yet. The store does not know orders, so a job reads
+//! each order in its shard, gives the consent if it was sold, and removes the record.
 
 use ledger::{BuyerId, OrderId, Timestamp};
 

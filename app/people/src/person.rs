@@ -70,7 +70,8 @@ impl Roles {
     }
 }
 
-/// A person who has signed in at least once, or to whom staff roles were given. There are millions, so the fields have the smallest types.
+/// A person who has signed in at least once, or to whom staff roles were given. There are millions, so the fields have
+/// the smallest types.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Person {
     /// E-mail address, name, language and consents, encrypted by [`crate::secrets::PeopleSecrets::seal`].
@@ -185,8 +186,8 @@ impl People {
 
     /// Repeats the erasures that this state does not contain yet. Data that was stored after an erasure stays.
     ///
-    /// The choice of people does not depend on the version: a restore applies the command before it writes the first snapshot, so no
-    /// log contains it, and backups of earlier versions need it too.
+    /// The choice of people does not depend on the version: a restore applies the command before it writes the first
+    /// snapshot, so no log contains it, and backups of earlier versions need it too.
     pub(crate) fn erase_again(&mut self, version: u16, erased: &[(BuyerId, Timestamp)]) -> PeopleOutcome {
         for &(person, at) in erased {
             let is_applied = self.erased.get(&person).is_some_and(|listed| *listed >= at);

@@ -1,8 +1,9 @@
 //! Reminders of seats that are kept until a day: one mail each, at a time that is known when the seats are reserved.
 //!
-//! Whether somebody still has to be reminded follows from the order, which the store does not know. So the sender asks the order's
-//! shard, and reports every reminder as finished, also those that were not needed. A finished one stays known for a while, because a
-//! repetition of the command that made it can arrive late and must not send the mail again.
+//! Whether somebody still has to be reminded follows from the order, which the store does not know. So the sender asks
+//! the order's shard, and reports every reminder as finished, also those that were not needed. A finished one stays
+//! known for a while, because a repetition of the command that made it can arrive late and must not send the mail
+//! again.
 
 use ledger::{BuyerId, OrderId, Timestamp};
 

@@ -1,7 +1,7 @@
 //! Repair of a clock that has jumped ahead (ADR 0002).
 //!
-//! Codes and sessions that were over stay over, and the others last no longer than new ones. Times that API servers have
-//! chosen, such as how long answers are kept, stay as they are.
+//! Codes and sessions that were over stay over, and the others last no longer than new ones. Times that API servers
+//! have chosen, such as how long answers are kept, stay as they are.
 
 use ledger::Timestamp;
 use ledger::clock::Rewind;

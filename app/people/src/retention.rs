@@ -1,7 +1,7 @@
 //! Last activity of each person, and erasure of those who have been inactive for a period (ADR 0098).
 //!
-//! The proposer checks what only the ledgers have: tickets, money and credit. Everything else is decided here, at the time of the log
-//! entry, so a sign-in, a transfer or a counter sale that is applied first keeps the person.
+//! The proposer checks what only the ledgers have: tickets, money and credit. Everything else is decided here, at the
+//! time of the log entry, so a sign-in, a transfer or a counter sale that is applied first keeps the person.
 
 use std::collections::BTreeSet;
 
@@ -43,8 +43,8 @@ impl People {
         self.activity_since > Timestamp(0)
     }
 
-    /// `None` for an unknown person, and while no activity is recorded. An account from before the recording counts as one that
-    /// signed in when the recording began.
+    /// `None` for an unknown person, and while no activity is recorded. An account from before the recording counts as
+    /// one that signed in when the recording began.
     pub fn activity(&self, person: BuyerId) -> Option<Activity> {
         let recorded = self.activity.get(&person).copied();
         recorded.or_else(|| {

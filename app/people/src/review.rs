@@ -1,7 +1,7 @@
 //! Organizers' decisions in the fraud review of orders.
 //!
-//! A decision is about an order and says nothing about its buyer. So it outlives the buyer's account: whoever deletes it does not
-//! get the tickets earlier. It ends some time after the event.
+//! A decision is about an order and says nothing about its buyer. So it outlives the buyer's account: whoever deletes
+//! it does not get the tickets earlier. It ends some time after the event.
 
 use ledger::{BuyerId, OrderId, Timestamp};
 

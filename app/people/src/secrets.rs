@@ -1,7 +1,7 @@
 //! Keys of the people's store: pseudonyms, codes, and the encryption of personal data.
 //!
-//! All are derived from the cluster's root secret. The state machine never needs them: API servers encrypt before they propose
-//! a command, and decrypt what they read.
+//! All are derived from the cluster's root secret. The state machine never needs them: API servers encrypt before they
+//! propose a command, and decrypt what they read.
 
 use bytes::Bytes;
 use hmac::{Hmac, KeyInit, Mac};
@@ -109,8 +109,8 @@ impl PeopleSecrets {
         }
     }
 
-    /// The pseudonym under which ledgers and the people's store know the owner of a mailbox. It can be computed only with
-    /// the cluster's secret.
+    /// The pseudonym under which ledgers and the people's store know the owner of a mailbox. It can be computed only
+    /// with the cluster's secret.
     pub fn person_id(&self, address: &Address) -> BuyerId {
         let hash = self.person.clone().chain_update(address.canonical());
         BuyerId(first_half(hash.finalize().into_bytes().into()))
@@ -133,7 +133,8 @@ impl PeopleSecrets {
         self.code_at(None, sign_in, digits)
     }
 
-    /// [`Self::code`] at the domain of a house. It tells nothing about the sign-in's code at any other domain (ADR 0141).
+    /// [`Self::code`] at the domain of a house. It tells nothing about the sign-in's code at any other domain (ADR
+    /// 0141).
     pub fn code_at(&self, house: Option<HouseId>, sign_in: SignInId, digits: u8) -> String {
         let mut mac = self.code.clone();
         if let Some(house) = house {
@@ -153,8 +154,8 @@ impl PeopleSecrets {
         (first_half(hash.into()) as u64).max(1)
     }
 
-    /// The renewal secret of the session that a request starts, so that a repetition of the request starts the same session.
-    /// `key` is the request's `Idempotency-Key`.
+    /// The renewal secret of the session that a request starts, so that a repetition of the request starts the same
+    /// session. `key` is the request's `Idempotency-Key`.
     pub fn session_secret(&self, sign_in: SignInId, key: &str) -> [u8; 32] {
         let mac = self.code.clone().chain_update(b"session");
         let mac = mac.chain_update(sign_in.0.to_be_bytes());
@@ -167,16 +168,16 @@ impl PeopleSecrets {
         mac.chain_update(signature).finalize().into_bytes().into()
     }
 
-    /// The key of a voucher's single codes, so that a repetition of the request makes the same ones. `key` is the request's
-    /// `Idempotency-Key`.
+    /// The key of a voucher's single codes, so that a repetition of the request makes the same ones. `key` is the
+    /// request's `Idempotency-Key`.
     pub fn voucher_key(&self, event: EventId, key: &str) -> [u8; 16] {
         let mac = self.code.clone().chain_update(b"voucher");
         let mac = mac.chain_update(event.0.to_be_bytes());
         first_half(mac.chain_update(key).finalize().into_bytes().into()).to_be_bytes()
     }
 
-    /// The id of an imported ticket in the feed and the export. Its own id is a plain hash of its code, so a short code could be
-    /// guessed from it.
+    /// The id of an imported ticket in the feed and the export. Its own id is a plain hash of its code, so a short code
+    /// could be guessed from it.
     pub fn imported_ticket_id(&self, ticket: TicketId) -> TicketId {
         let mac = self.code.clone().chain_update(b"imported ticket");
         let hash = mac.chain_update(ticket.0.to_be_bytes()).finalize();
@@ -205,7 +206,8 @@ impl PeopleSecrets {
         first_half(hash.into_bytes().into()).to_be_bytes()
     }
 
-    /// Proof that a person was asked for consent with this wording. `withdrawn_at` is the time of their latest revocation or erasure.
+    /// Proof that a person was asked for consent with this wording. `withdrawn_at` is the time of their latest
+    /// revocation or erasure.
     pub fn wording_signature(
         &self,
         (house, person): (HouseId, BuyerId),
@@ -233,7 +235,8 @@ impl PeopleSecrets {
         sealed.into()
     }
 
-    /// Decrypts what [`Self::seal`] returned for the same purpose. `None`: it was damaged, or encrypted with another key.
+    /// Decrypts what [`Self::seal`] returned for the same purpose. `None`: it was damaged, or encrypted with another
+    /// key.
     pub fn open(&self, purpose: Purpose, sealed: &[u8]) -> Option<Vec<u8>> {
         let (format, rest) = sealed.split_first()?;
         let (nonce, text) = rest.split_at_checked(NONCE_LEN)?;

@@ -1,5 +1,5 @@
-//! Sessions. A session lets its holder get short-lived tokens until it is ended. A token is refused once its session is known to have
-//! ended, and not because it is unknown: a replica may lack a session that has just begun.
+//! Sessions. A session lets its holder get short-lived tokens until it is ended. A token is refused once its session is
+//! known to have ended, and not because it is unknown: a replica may lack a session that has just begun.
 
 use std::sync::Arc;
 
@@ -11,8 +11,8 @@ use crate::state::{BY_EXPIRY, BY_PERSON};
 use crate::table::Row;
 use crate::{AccountKind, NewSession, People, PeopleAcceptance, PeopleOutcome, PeopleRejection, StaffRole};
 
-/// The hash of the session's renewal secret ([`crate::secrets::session_id`]), so that the store contains nothing by which a
-/// session could be renewed.
+/// The hash of the session's renewal secret ([`crate::secrets::session_id`]), so that the store contains nothing by
+/// which a session could be renewed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct SessionId(pub u128);
 
@@ -44,13 +44,15 @@ impl People {
         self.sessions.get(&id).filter(|session| session.until > now)
     }
 
-    /// Whether a session is known to be over. Its tokens can still be valid: the store knows ended sessions longer than that.
+    /// Whether a session is known to be over. Its tokens can still be valid: the store knows ended sessions longer than
+    /// that.
     pub fn is_session_over(&self, id: SessionId, now: Timestamp) -> bool {
         self.sessions.contains_key(&id) && self.session(id, now).is_none()
     }
 
-    /// The known sessions that were ended before their expiry, at `from` or later, and the `from` of the next call. Sessions of the same
-    /// millisecond stay together, so there can be more than `limit`, and the next call can repeat the last ones.
+    /// The known sessions that were ended before their expiry, at `from` or later, and the `from` of the next call.
+    /// Sessions of the same millisecond stay together, so there can be more than `limit`, and the next call can repeat
+    /// the last ones.
     pub fn ended_sessions(&self, from: Timestamp, limit: usize) -> (Vec<SessionId>, Timestamp) {
         // The clock has been reset, or the caller has read a newer replica.
         let from = if from > self.now { Timestamp(0) } else { from };
@@ -67,7 +69,8 @@ impl People {
         (ended, self.now)
     }
 
-    /// Whether the role of a session was granted by an operator or an identity provider. `false` if the session is not known here.
+    /// Whether the role of a session was granted by an operator or an identity provider. `false` if the session is not
+    /// known here.
     pub fn is_session_granted(&self, id: SessionId) -> bool {
         let known = self.sessions.get(&id);
         known.is_some_and(|session| !session.is_of_house)
@@ -85,8 +88,8 @@ impl People {
         known.map(|(id, session)| (*id, session))
     }
 
-    /// `challenge` is what a passkey has signed. It starts one session, whatever the role and the encoding of the signature: ended
-    /// sessions are known for longer than a challenge is valid.
+    /// `challenge` is what a passkey has signed. It starts one session, whatever the role and the encoding of the
+    /// signature: ended sessions are known for longer than a challenge is valid.
     pub(crate) fn start_session(
         &mut self,
         person: BuyerId,
@@ -162,7 +165,8 @@ impl People {
         }
     }
 
-    /// Makes it impossible to renew a staff session. Only for a restored state that no node has yet, because it is no command.
+    /// Makes it impossible to renew a staff session. Only for a restored state that no node has yet, because it is no
+    /// command.
     ///
     /// Their tokens stay valid until they expire, like those of the sessions that the restore has lost.
     pub fn forget_staff_sessions(&mut self) {

@@ -1,5 +1,5 @@
-//! The two rules by which houses share a cluster (ADR 0126): a house can take seven eighths of what the others have left of
-//! a store or a pool, and the houses in a queue take turns.
+//! The two rules by which houses share a cluster (ADR 0126): a house can take seven eighths of what the others have
+//! left of a store or a pool, and the houses in a queue take turns.
 
 use std::collections::VecDeque;
 
@@ -30,16 +30,16 @@ impl Usage {
         own.saturating_add(own.div_ceil(OWN_PER_AVAILABLE))
     }
 
-    /// Whether the house leaves room for others in a store of this size: it can take 7/8 of what the others have left (a dynamic
-    /// threshold, as in Choudhury and Hahne, 1998).
+    /// Whether the house leaves room for others in a store of this size: it can take 7/8 of what the others have left
+    /// (a dynamic threshold, as in Choudhury and Hahne, 1998).
     pub fn is_within_share(self, size: usize) -> bool {
         let available = size.saturating_sub(self.total);
         self.own <= (size / PARTS).max(available.saturating_mul(OWN_PER_AVAILABLE))
     }
 }
 
-/// One item of each queue, round after round. `start` chooses the first queue. A caller that takes only a few items at a time
-/// passes a random number, so it needs no memory of whose turn it is.
+/// One item of each queue, round after round. `start` chooses the first queue. A caller that takes only a few items at
+/// a time passes a random number, so it needs no memory of whose turn it is.
 pub fn in_turns<Queue: Iterator>(
     queues: impl IntoIterator<Item = Queue>,
     start: u64,

@@ -24,10 +24,12 @@ pub struct SignInId(pub u128);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SignIn {
     pub person: BuyerId,
-    /// The profile of a new person, encrypted. The code's mail goes to its address. It can be empty once the code was used.
+    /// The profile of a new person, encrypted. The code's mail goes to its address. It can be empty once the code was
+    /// used.
     pub profile: Arc<[u8]>,
     pub requested_at: Timestamp,
-    /// A keyed hash of the network that asked for the code ([`crate::secrets::PeopleSecrets::network`]); 0 if it is not known.
+    /// A keyed hash of the network that asked for the code ([`crate::secrets::PeopleSecrets::network`]); 0 if it is not
+    /// known.
     pub network: u64,
     /// Digits of the code; 0 stands for [`CODE_DIGITS`].
     pub digits: u8,

@@ -1,7 +1,8 @@
 //! Standby lists: who gets the seats that become free at a sold-out event, and in which order.
 //!
-//! The log decides the order. An entry keeps its number until its person leaves, however often a request is repeated. The seats are
-//! in the ledger, so an offer has steps. Each leaves a state from which the next leader goes on, and can be repeated:
+//! The log decides the order. An entry keeps its number until its person leaves, however often a request is repeated.
+//! The seats are in the ledger, so an offer has steps. Each leaves a state from which the next leader goes on, and can
+//! be repeated:
 //!
 //! ```text
 //! waiting ──OfferStandby──► the order has an id ──OpenOrder──► the ledger holds seats

@@ -137,8 +137,8 @@ impl StandbyList {
         offered.filter_map(|person| Some((*person, self.entries.get(person)?)))
     }
 
-    /// The first person for each wish, in the order in which they are served. Wheelchair spaces go to people who need one, if any of
-    /// them waits, so these come first; no other seats suit them.
+    /// The first person for each wish, in the order in which they are served. Wheelchair spaces go to people who need
+    /// one, if any of them waits, so these come first; no other seats suit them.
     pub fn next_in_line(&self) -> Vec<(BuyerId, &StandbyWish)> {
         let first = self.waiting.iter().filter_map(|(wish, line)| {
             let (number, person) = line.first_key_value()?;
@@ -150,8 +150,9 @@ impl StandbyList {
         first.map(|(.., person, wish)| (person, wish)).collect()
     }
 
-    /// The best and the worst place that somebody who waits can have: it depends on which seats become free. Whoever is served before
-    /// and takes everything that suits this person comes first in any case; whoever wants other seats too may.
+    /// The best and the worst place that somebody who waits can have: it depends on which seats become free. Whoever is
+    /// served before and takes everything that suits this person comes first in any case; whoever wants other seats too
+    /// may.
     pub fn places(&self, person: BuyerId) -> Option<(u32, u32)> {
         let own = self.entries.get(&person)?;
         let before =

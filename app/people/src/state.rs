@@ -101,7 +101,8 @@ impl People {
         Self { limits, ..self }
     }
 
-    /// Applies a command of a log entry with the time stamp `at`. `version` is the cluster version at that entry (ADR 0015).
+    /// Applies a command of a log entry with the time stamp `at`. `version` is the cluster version at that entry (ADR
+    /// 0015).
     ///
     /// No command panics. A rejected one changes nothing, except that time passes and a wrong code counts.
     pub fn apply(&mut self, at: Timestamp, version: u16, command: &PeopleCommand) -> PeopleOutcome {

@@ -1,4 +1,5 @@
-//! E-mail addresses as people type and paste them: with a name, brackets, punctuation and invisible letters around and in them.
+//! E-mail addresses as people type and paste them: with a name, brackets, punctuation and invisible letters around and
+//! in them.
 
 use percent_encoding::percent_decode_str;
 use thiserror::Error;
@@ -35,8 +36,8 @@ const QUOTES: [(char, char); 9] = [
 ];
 
 impl Address {
-    /// Reads an address that a person has typed or pasted. Whatever cannot belong to it is removed, so that all these texts mean
-    /// one person. [`Address::parse`] is for programs.
+    /// Reads an address that a person has typed or pasted. Whatever cannot belong to it is removed, so that all these
+    /// texts mean one person. [`Address::parse`] is for programs.
     ///
     /// # Errors
     /// The text is ambiguous, or no address.
@@ -113,7 +114,8 @@ fn is_same(one: &str, other: &str) -> Result<bool, NotAnAddress> {
     Ok(one.is_some() && one == other)
 }
 
-/// A Greek or Cyrillic letter among Latin ones. Somebody has used the wrong keyboard, or wants to be taken for somebody else.
+/// A Greek or Cyrillic letter among Latin ones. Somebody has used the wrong keyboard, or wants to be taken for somebody
+/// else.
 fn look_alike(part: &str) -> Option<char> {
     let is_mixed = part.contains(|letter: char| letter.is_ascii_alphabetic());
     let mut letters = part.chars().filter(|_| is_mixed);

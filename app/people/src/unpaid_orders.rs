@@ -1,4 +1,5 @@
-//! Deletion of what was stored for orders that can never be paid: replaced or cancelled reservations, and refused attempts.
+//! Deletion of what was stored for orders that can never be paid: replaced or cancelled reservations, and refused
+//! attempts.
 
 use ledger::{BuyerId, OrderId};
 

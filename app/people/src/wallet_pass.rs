@@ -1,7 +1,7 @@
 //! Phones with tickets in Apple Wallet, which want to know when a ticket changes.
 //!
-//! A phone is known by a keyed hash of the id that Apple Wallet has chosen for it, and its push token is encrypted. Both belong to the
-//! buyer, and are deleted with the buyer's other data, or some time after the event.
+//! A phone is known by a keyed hash of the id that Apple Wallet has chosen for it, and its push token is encrypted.
+//! Both belong to the buyer, and are deleted with the buyer's other data, or some time after the event.
 
 use bytes::Bytes;
 use ledger::{BuyerId, TicketId, Timestamp};

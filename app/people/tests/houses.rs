@@ -1,5 +1,5 @@
-//! Goal: a house always has somebody who can do everything, nobody gets in uninvited, and whoever is removed is out. Method:
-//! stories of commands with their outcomes.
+//! Goal: a house always has somebody who can do everything, nobody gets in uninvited, and whoever is removed is out.
+//! Method: stories of commands with their outcomes.
 
 use bytes::Bytes;
 use ledger::version::NEWEST;

@@ -1,5 +1,5 @@
-//! Goal: nobody gets more tries, codes or sessions than the rules allow, repetitions change nothing, and a snapshot loses
-//! nothing. Method: stories of commands with their outcomes.
+//! Goal: nobody gets more tries, codes or sessions than the rules allow, repetitions change nothing, and a snapshot
+//! loses nothing. Method: stories of commands with their outcomes.
 
 use bytes::Bytes;
 use ledger::version::NEWEST;
@@ -335,7 +335,8 @@ fn last_codes_have_their_own_queue_and_leave_half_of_each_limit() {
     }
 }
 
-/// The work of an entry has to be small after a rush, and replicas at cluster version 5 have to stay equal to those of its release.
+/// The work of an entry has to be small after a rush, and replicas at cluster version 5 have to stay equal to those of
+/// its release.
 #[test]
 fn the_store_keeps_less_and_prunes_in_smaller_steps_from_version_6_on() {
     for (version, profile, removed) in [(5, &b"profile"[..], 3 * 64), (6, b"", 64 + 2)] {
@@ -412,8 +413,8 @@ fn wrong_codes_of_everybody_are_counted_for_half_an_hour() {
     assert_eq!(store.people.wrong_codes(), 0);
 }
 
-/// A network repeated the command that had added a passkey, half a minute after the person had removed it. Whoever had the
-/// lost device could sign in again.
+/// A network repeated the command that had added a passkey, half a minute after the person had removed it. Whoever had
+/// the lost device could sign in again.
 #[test]
 fn a_removed_passkey_stays_removed() {
     let mut store = Store::new();
@@ -455,7 +456,8 @@ fn a_removed_passkey_stays_removed() {
     assert_eq!(ids(&store), [] as [Bytes; 0]);
 }
 
-/// A buyer with a token of another issuer has answers and no profile. The erasure was not listed, so a restore brought them back.
+/// A buyer with a token of another issuer has answers and no profile. The erasure was not listed, so a restore brought
+/// them back.
 #[test]
 fn a_restore_erases_a_buyer_without_a_profile_and_keeps_later_answers() {
     let answer = PeopleCommand::SetAnswers {

@@ -1,5 +1,5 @@
-//! Goal: whoever waits longest gets the seats that become free, once, and nobody loses their place or an offer because a request or a
-//! step is repeated. Method: stories of commands with their outcomes.
+//! Goal: whoever waits longest gets the seats that become free, once, and nobody loses their place or an offer because
+//! a request or a step is repeated. Method: stories of commands with their outcomes.
 
 use bytes::Bytes;
 use ledger::version::NEWEST;
@@ -231,7 +231,8 @@ fn nobody_joins_a_closed_list_and_an_empty_one_can_be_forgotten() {
     assert!(people.standby_list(EVENT).is_none());
 }
 
-/// The leader did not hear that its command was applied, and repeats it. Somebody had an offer meanwhile, and somebody had left.
+/// The leader did not hear that its command was applied, and repeats it. Somebody had an offer meanwhile, and somebody
+/// had left.
 #[test]
 fn whoever_has_waited_in_vain_gets_one_mail() {
     let (event, mut people) = (EventId(1), People::default());

@@ -1,7 +1,8 @@
 //! libpq's two forms of a connection string: the URL, and `keyword=value` pairs.
 //!
-//! `tokio_postgres` reads both, but refuses parameters that it does not know, cannot tell which were given, and takes an `@` anywhere
-//! for the end of the password. Errors contain no value, because any of them can be a part of the password.
+//! `tokio_postgres` reads both, but refuses parameters that it does not know, cannot tell which were given, and takes
+//! an `@` anywhere for the end of the password. Errors contain no value, because any of them can be a part of the
+//! password.
 
 use percent_encoding::percent_decode_str;
 
@@ -60,7 +61,8 @@ fn parse_url(url: &str, is_keyword: impl Fn(&str) -> bool) -> Result<Pairs, &'st
         .collect()
 }
 
-/// Whether the text before a URL's first `@` is user and password, and does not reach into the database's name or the parameters.
+/// Whether the text before a URL's first `@` is user and password, and does not reach into the database's name or the
+/// parameters.
 ///
 /// libpq ends the search at the first `/`. Released URLs with a `/` in the password have to keep working.
 fn is_credentials(text: &str, is_keyword: impl Fn(&str) -> bool) -> bool {

@@ -1,5 +1,5 @@
-//! A copy of the whole record. It is collected in temporary tables, and replaces the rows of the record in one transaction, so readers
-//! see the previous record until then, and their views and grants stay.
+//! A copy of the whole record. It is collected in temporary tables, and replaces the rows of the record in one
+//! transaction, so readers see the previous record until then, and their views and grants stay.
 
 use std::time::Instant;
 
@@ -40,7 +40,8 @@ pub async fn run(client: &Client, nodes: &mut Nodes) -> Result<String, Error> {
     client.batch_execute("BEGIN; SET LOCAL work_mem = '64MB'").await?;
     for table in copied_tables() {
         let (name, key, columns) = (table.name, table.key.join(", "), table.columns.join(", "));
-        // Of a row that was received twice, either version will do: if they differ, a fact after the cursor replaces it.
+        // Of a row that was received twice, either version will do: if they differ, a fact after the cursor replaces
+        // it.
         let replace = format!(
             "DELETE FROM {name};
             INSERT INTO {name} ({columns}) SELECT DISTINCT ON ({key}) {columns} FROM {PREFIX}{name} ORDER BY {key};

@@ -1,4 +1,5 @@
-//! Connections to the database, with libpq's meaning of `sslmode`. Unlike there, its default is `verify-full` for another machine.
+//! Connections to the database, with libpq's meaning of `sslmode`. Unlike there, its default is `verify-full` for
+//! another machine.
 
 use std::net::IpAddr;
 use std::path::{Path, PathBuf};

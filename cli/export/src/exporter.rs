@@ -1,5 +1,5 @@
-//! The main loop. A session with the database takes the lock, reads the cursor, and follows the changes. After an error of the database
-//! the next session begins at the stored cursor.
+//! The main loop. A session with the database takes the lock, reads the cursor, and follows the changes. After an error
+//! of the database the next session begins at the stored cursor.
 
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};

@@ -1,7 +1,7 @@
 //! Keeps the relational record of a cluster up to date in PostgreSQL (ADR 0093).
 //!
-//! The nodes make the rows (`services::record`), and this crate writes them. Rows and the feed's cursor are written in one transaction,
-//! and the process keeps no state of its own, so it can be killed at any time.
+//! The nodes make the rows (`services::record`), and this crate writes them. Rows and the feed's cursor are written in
+//! one transaction, and the process keeps no state of its own, so it can be killed at any time.
 //!
 //! | module | contents |
 //! |---|---|

@@ -1,4 +1,5 @@
-//! libpq's connection parameters: their environment variables, and which of them are supported. None is ignored silently.
+//! libpq's connection parameters: their environment variables, and which of them are supported. None is ignored
+//! silently.
 
 use std::collections::BTreeMap;
 
@@ -14,8 +15,8 @@ enum Support {
     Driver,
     /// This crate reads it, or it cannot make a difference.
     Own,
-    /// Only these values are supported. Another one is an error in the connection string, and a warning in the environment, which is
-    /// shared with other programs.
+    /// Only these values are supported. Another one is an error in the connection string, and a warning in the
+    /// environment, which is shared with other programs.
     Unsupported(&'static [&'static str]),
     /// The same, but always an error, because the connection would be less protected than was asked for.
     Protection(&'static [&'static str]),

@@ -1,4 +1,5 @@
-//! Personal data. The fingerprint of each bucket of people is stored with its rows, and compared with the cluster's at intervals.
+//! Personal data. The fingerprint of each bucket of people is stored with its rows, and compared with the cluster's at
+//! intervals.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};

@@ -1,8 +1,8 @@
 //! Detection of a pooler in transaction or statement mode.
 //!
-//! The exporter keeps a lock, settings, prepared statements and temporary tables in its session. Such a pooler would hand them to other
-//! applications. No message of the protocol announces it, so the server processes behind two connections are compared, with simple
-//! queries that leave nothing in a session.
+//! The exporter keeps a lock, settings, prepared statements and temporary tables in its session. Such a pooler would
+//! hand them to other applications. No message of the protocol announces it, so the server processes behind two
+//! connections are compared, with simple queries that leave nothing in a session.
 
 use std::time::Duration;
 
@@ -10,7 +10,8 @@ use tokio_postgres::{Client, SimpleQueryMessage};
 
 use crate::{Database, Error};
 
-/// A pooler that prefers the last used session fails the first round. Further ones are for a pool that other clients keep busy.
+/// A pooler that prefers the last used session fails the first round. Further ones are for a pool that other clients
+/// keep busy.
 const ROUNDS: usize = 4;
 /// A pooler in session mode makes a second client wait while its pool is in use.
 const SECOND_SESSION_TIMEOUT: Duration = Duration::from_secs(5);

@@ -13,8 +13,8 @@ const MIGRATIONS: [&str; 3] = [
 ];
 const NEWEST: i32 = MIGRATIONS.len() as i32;
 
-/// The server ends the session of an exporter whose machine is gone, which releases its lock. A copy has long statements,
-/// transactions and pauses. The last two timeouts exist only from PostgreSQL 14 and 17 on.
+/// The server ends the session of an exporter whose machine is gone, which releases its lock. A copy has long
+/// statements, transactions and pauses. The last two timeouts exist only from PostgreSQL 14 and 17 on.
 const SETTINGS: &str = "SET tcp_keepalives_idle = 30; SET tcp_keepalives_interval = 10; SET tcp_keepalives_count = 3;
     SET statement_timeout = 0; SET lock_timeout = '5s'; SET idle_in_transaction_session_timeout = 0; SET client_min_messages = error;
     SELECT set_config(name, '0', false) FROM pg_settings WHERE name IN ('idle_session_timeout', 'transaction_timeout')";

@@ -27,7 +27,8 @@ pub async fn read(client: &Client) -> Result<Option<State>, Error> {
     }))
 }
 
-/// Writes the cursor, and commits the transaction that has written its rows. `complete_at` is `None` if the record has not caught up.
+/// Writes the cursor, and commits the transaction that has written its rows. `complete_at` is `None` if the record has
+/// not caught up.
 pub async fn commit(client: &Client, cursor: &str, complete_at: Option<Instant>) -> Result<(), Error> {
     let write = "INSERT INTO export_state AS old (cursor, complete_at)
         VALUES ($1, clock_timestamp() - make_interval(secs => coalesce($2::float8, 0)))

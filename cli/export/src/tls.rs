@@ -74,8 +74,8 @@ fn read(file: &Path) -> Result<Vec<CertificateDer<'static>>, Error> {
     all.map_err(|error| Error::Invalid(format!("{}: {error}", file.display())))
 }
 
-/// The public key of a certificate of X.509 version 1, which rustls cannot read. The commands in PostgreSQL's manual create one with
-/// OpenSSL before 3.2.
+/// The public key of a certificate of X.509 version 1, which rustls cannot read. The commands in PostgreSQL's manual
+/// create one with OpenSSL before 3.2.
 fn key_of_version_1(certificate: &CertificateDer<'_>) -> Option<Vec<u8>> {
     let certificate = Certificate::from_der(certificate).ok()?;
     let contents = certificate.tbs_certificate();

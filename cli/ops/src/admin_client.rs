@@ -50,8 +50,8 @@ fn key_authorization() -> Option<String> {
     Some(format!("Bearer {key}"))
 }
 
-/// The header `Authorization` with which to repeat a request, if the node at `address` has asked for its operator token. It has done
-/// nothing then.
+/// The header `Authorization` with which to repeat a request, if the node at `address` has asked for its operator
+/// token. It has done nothing then.
 ///
 /// # Errors
 /// Why the token cannot be read, and what to do.

@@ -1,6 +1,7 @@
 //! The history of this node's scheduled backups: losses that stay a problem although the next backup succeeds.
 //!
-//! It is kept in the data directory: a store cannot tell that it has lost everything, and a stopped node cannot be asked.
+//! It is kept in the data directory: a store cannot tell that it has lost everything, and a stopped node cannot be
+//! asked.
 
 use std::io;
 use std::path::{Path, PathBuf};

@@ -1,8 +1,8 @@
 //! The timer of scheduled backups in `usher start` (ADR 0109).
 //!
-//! The system group's leader takes a backup after each interval. The other core nodes look into the store after two intervals, and
-//! take one if they find no newer one. That covers a leader that cannot reach the store, and a directory that each node has for
-//! itself.
+//! The system group's leader takes a backup after each interval. The other core nodes look into the store after two
+//! intervals, and take one if they find no newer one. That covers a leader that cannot reach the store, and a directory
+//! that each node has for itself.
 //!
 //! A node with which the cluster stops takes a last backup. In a rolling restart, the schedule goes on without it.
 
@@ -30,7 +30,8 @@ const POLL_INTERVAL: Duration = Duration::from_millis(250);
 /// Pause after a failure. It doubles with each further one, up to the interval.
 const RETRY_PAUSE_MIN: Duration = Duration::from_secs(15);
 const LIST_TIMEOUT: Duration = Duration::from_secs(15);
-/// From the beginning of a stop to the end of its backup. systemd, Docker and Kubernetes are set to kill a node after 60 seconds.
+/// From the beginning of a stop to the end of its backup. systemd, Docker and Kubernetes are set to kill a node after
+/// 60 seconds.
 const STOP_TIME_MAX: Duration = Duration::from_secs(50);
 /// Long enough for an election.
 const MAJORITY_TIMEOUT: Duration = Duration::from_secs(3);

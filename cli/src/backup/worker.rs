@@ -1,7 +1,8 @@
 //! The child process that takes one scheduled backup, and its supervision by the node.
 //!
-//! A backup replays the whole state. In a process of its own, a panic, a hanging mount or a lack of memory ends only the backup.
-//! The job and a token for the node's private listener arrive on standard input, and the report leaves on standard output.
+//! A backup replays the whole state. In a process of its own, a panic, a hanging mount or a lack of memory ends only
+//! the backup. The job and a token for the node's private listener arrive on standard input, and the report leaves on
+//! standard output.
 
 use std::io;
 use std::net::Ipv4Addr;

@@ -35,7 +35,8 @@ pub(crate) const AUTHORITY_DAYS: u32 = 3_650;
 #[command(verbatim_doc_comment)]
 #[expect(clippy::enum_variant_names, reason = "they are the names of the commands")]
 pub enum Args {
-    /// Creates what is missing of the authority, a certificate for every node in `peers`, and the certificates `operator` and `reader`.
+    /// Creates what is missing of the authority, a certificate for every node in `peers`, and the certificates
+    /// `operator` and `reader`.
     CreateCluster {
         #[command(flatten)]
         directory: Directory,

@@ -1,4 +1,5 @@
-//! `usher cluster check` compares the replicas of each group, and `usher cluster trust-replica` resumes one without a majority.
+//! `usher cluster check` compares the replicas of each group, and `usher cluster trust-replica` resumes one without a
+//! majority.
 
 use std::process::ExitCode;
 

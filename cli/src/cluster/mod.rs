@@ -64,8 +64,8 @@ pub enum Args {
     Scrub(scrub::Args),
     /// Compares the states of all replicas now, each group at one log entry.
     ///
-    /// Sales go on meanwhile. A replica that differs from the majority stops serving, and is rebuilt. Exit code 1: a replica
-    /// differs, or was not compared.
+    /// Sales go on meanwhile. A replica that differs from the majority stops serving, and is rebuilt. Exit code 1: a
+    /// replica differs, or was not compared.
     Check(check::Args),
     /// Resumes a group that has halted because no majority of its replicas is equal.
     ///
@@ -78,8 +78,8 @@ pub enum Args {
     SkipEntry(skip_entry::Args),
     /// Continues a shard that has lost its voters for good from its best copy, while the other shards sell.
     ///
-    /// It shows what may be missing, and asks first. The shard sells again when it agrees with the other shards and the payment
-    /// provider. The command then lists the seats, orders and payments that need attention.
+    /// It shows what may be missing, and asks first. The shard sells again when it agrees with the other shards and the
+    /// payment provider. The command then lists the seats, orders and payments that need attention.
     RepairShard(repair_shard::Args),
     /// Shows the release of each node; with --finish, completes a rolling upgrade.
     Upgrade(upgrade::Args),

@@ -22,8 +22,8 @@ pub struct Args {
     json: bool,
 }
 
-/// Exit code 3 if a node does not answer. Otherwise 1 if one of the nodes is cut off, knows no leader or no majority of one of its
-/// groups, has halted one, or waits for the upgrade of its data.
+/// Exit code 3 if a node does not answer. Otherwise 1 if one of the nodes is cut off, knows no leader or no majority of
+/// one of its groups, has halted one, or waits for the upgrade of its data.
 pub async fn run(Args { admin, json }: Args) -> Result<ExitCode, CliError> {
     let (mut nodes, mut failures) = (Vec::new(), Vec::new());
     for answer in join_all(admin.iter().map(|address| ask(address))).await {

@@ -1,4 +1,5 @@
-//! The events of `usher dev`: a play on sale, and a concert whose waiting room opens soon. Names and places are invented.
+//! The events of `usher dev`: a play on sale, and a concert whose waiting room opens soon. Names and places are
+//! invented.
 
 use serde_json::{Value, json};
 use workload::client::now_ms;

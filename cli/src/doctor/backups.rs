@@ -1,4 +1,5 @@
-//! Check that scheduled backups are on, recent, intact, and away from the data. A running node reports its own failed attempts.
+//! Check that scheduled backups are on, recent, intact, and away from the data. A running node reports its own failed
+//! attempts.
 
 use std::sync::Arc;
 use std::time::Duration;

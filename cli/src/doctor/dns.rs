@@ -1,7 +1,8 @@
 //! Check that the shop's addresses lead to this shop.
 //!
-//! Behind a proxy or NAT, an address says nothing about that. So each URL is asked for the public keys of its tickets, which are
-//! derived from the cluster's secret. Every address of its host is asked, because browsers and Let's Encrypt may use any of them.
+//! Behind a proxy or NAT, an address says nothing about that. So each URL is asked for the public keys of its tickets,
+//! which are derived from the cluster's secret. Every address of its host is asked, because browsers and Let's Encrypt
+//! may use any of them.
 
 use std::collections::BTreeSet;
 use std::net::{IpAddr, Ipv6Addr, UdpSocket};

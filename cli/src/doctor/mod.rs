@@ -32,8 +32,9 @@ const CHECK_TIME_MAX: Duration = Duration::from_secs(45);
 
 /// Checks a shop or a node, and says what to do about each problem.
 ///
-/// Prints the node's list of problems, and checks settings, node, cluster, DNS, certificates, clock, disk, backups, payment provider and mail server. Run it on the
-/// node's machine. The node may be stopped. No settings or sales are changed, and only what the settings name is contacted.
+/// Prints the node's list of problems, and checks settings, node, cluster, DNS, certificates, clock, disk, backups,
+/// payment provider and mail server. Run it on the node's machine. The node may be stopped. No settings or sales are
+/// changed, and only what the settings name is contacted.
 ///
 /// Exit codes: 0 no check has failed, though there may be warnings; 1 a check has failed.
 #[derive(Debug, clap::Args)]
@@ -114,7 +115,8 @@ fn done(findings: Vec<Finding>) -> Check {
     std::future::ready(findings).boxed()
 }
 
-/// Runs a check as a task, so that its time limit also holds if it blocks on a file system. The process ends a late one.
+/// Runs a check as a task, so that its time limit also holds if it blocks on a file system. The process ends a late
+/// one.
 fn start(subject: &'static str, check: impl Future<Output = Vec<Finding>> + Send + 'static) -> Check {
     let limited = tokio::time::timeout(CHECK_TIME_MAX, tokio::spawn(check));
     let findings = limited.map(move |result| match result {

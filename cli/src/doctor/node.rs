@@ -140,8 +140,8 @@ fn upgrade(survey: &Survey) -> Option<Finding> {
     })
 }
 
-/// Compares the replicas of one group after the other, as `usher cluster check` does. Ends at the first problem, because a node
-/// that is down delays every group by seconds.
+/// Compares the replicas of one group after the other, as `usher cluster check` does. Ends at the first problem,
+/// because a node that is down delays every group by seconds.
 async fn replicas(client: &AdminClient, status: &StatusView) -> Vec<Finding> {
     let replicated = status.groups.iter().filter(|group| group.voters.len() > 1);
     let (mut findings, mut equal) = (Vec::new(), 0);

@@ -1,4 +1,5 @@
-//! The temporary directory of a copy. Its rehearsal holds a lock in it, so a later one can tell that it was left behind.
+//! The temporary directory of a copy. Its rehearsal holds a lock in it, so a later one can tell that it was left
+//! behind.
 
 use std::fs::{self, File};
 use std::io;

@@ -29,7 +29,8 @@ pub struct Answers {
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PlaceAnswer {
-    /// The value of `USHER_BACKUP__TO`. It is written to the settings, so that a start without the variable keeps the place.
+    /// The value of `USHER_BACKUP__TO`. It is written to the settings, so that a start without the variable keeps the
+    /// place.
     Given(String),
     /// It has passed its test.
     Chosen(NewBackupPlace),

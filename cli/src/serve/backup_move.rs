@@ -1,4 +1,5 @@
-//! The change of the backups' place by an admin, while the shop runs. It is written to `node.toml`, so it outlasts a restart.
+//! The change of the backups' place by an admin, while the shop runs. It is written to `node.toml`, so it outlasts a
+//! restart.
 
 use std::path::Path;
 use std::sync::Arc;

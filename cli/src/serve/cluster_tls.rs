@@ -1,6 +1,7 @@
 //! The cluster's own certificates in `tls/`, and `operator.env`, with which the operators' commands find them.
 //!
-//! Certificates that the operator manages are left alone: those of another directory, and those whose `ca.key` was taken away.
+//! Certificates that the operator manages are left alone: those of another directory, and those whose `ca.key` was
+//! taken away.
 
 use std::collections::BTreeSet;
 use std::convert::Infallible;

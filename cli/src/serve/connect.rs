@@ -1,6 +1,7 @@
 //! `usher payments connect`: gives a shop of `usher serve` the keys of a Stripe account, after its setup.
 //!
-//! It changes only the lines of `[payments]` that name the provider, its keys and its methods, so the operator's edits and comments stay.
+//! It changes only the lines of `[payments]` that name the provider, its keys and its methods, so the operator's edits
+//! and comments stay.
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -34,12 +35,12 @@ pub struct Args {
     /// The shop's directory. Default: ./usher-shop, or else that of the service.
     #[arg(long, value_name = "DIR")]
     dir: Option<PathBuf>,
-    /// Accept keys that may not reach the shop's payments, such as those of another Stripe account. Those payments can then no
-    /// longer be refunded through the shop.
+    /// Accept keys that may not reach the shop's payments, such as those of another Stripe account. Those payments can
+    /// then no longer be refunded through the shop.
     #[arg(long)]
     replace_account: bool,
-    /// Delete the webhook that another shop has created for this address, without asking. That shop then no longer learns of
-    /// payments, refunds and chargebacks.
+    /// Delete the webhook that another shop has created for this address, without asking. That shop then no longer
+    /// learns of payments, refunds and chargebacks.
     #[arg(long)]
     replace_webhook: bool,
     /// Another address of Stripe's API, for tests.
@@ -139,7 +140,8 @@ async fn connect_or_ask(tested: &Tested, replace: Replace) -> Result<Connected, 
     }
 }
 
-/// The setting `removed_accounts`, if the keys replace an account that has payments. Without it, the node would refuse all payments.
+/// The setting `removed_accounts`, if the keys replace an account that has payments. Without it, the node would refuse
+/// all payments.
 async fn removal(config: &Config, keys: &Tested, is_confirmed: bool) -> Result<Table, CliError> {
     let Some(former) = server::payment_accounts::id_with_payments(config, GATEWAY)? else {
         return Ok(Table::new());
@@ -162,7 +164,8 @@ async fn removal(config: &Config, keys: &Tested, is_confirmed: bool) -> Result<T
     Ok(Table::from_iter([("removed_accounts".to_owned(), removed.into())]))
 }
 
-/// Why the keys may not reach the shop's payments. `former` and `new` are the ids of the accounts, and empty if they are unknown.
+/// Why the keys may not reach the shop's payments. `former` and `new` are the ids of the accounts, and empty if they
+/// are unknown.
 async fn doubt(config: &Config, keys: &Tested, former: &str, new: &str) -> Option<String> {
     let has_ids = !former.is_empty() && !new.is_empty();
     if has_ids && former != new {

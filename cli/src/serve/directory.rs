@@ -1,4 +1,5 @@
-//! The shop's directory: its paths, its lock, and durable writes. All its files belong to its owner, who alone can read them.
+//! The shop's directory: its paths, its lock, and durable writes. All its files belong to its owner, who alone can read
+//! them.
 
 use std::fs::{self, DirBuilder, File, TryLockError};
 use std::io::{self, ErrorKind};
@@ -178,8 +179,8 @@ impl ShopDir {
         .map_err(in_file(&setup))
     }
 
-    /// If root runs this command for another user's shop, runs it again as that user, so that the shop can read the files that it
-    /// writes. Returns only if that is not necessary, or fails.
+    /// If root runs this command for another user's shop, runs it again as that user, so that the shop can read the
+    /// files that it writes. Returns only if that is not necessary, or fails.
     pub fn act_as_owner(&self) -> Result<(), CliError> {
         let (root, user) = (&self.0, geteuid());
         let metadata = match fs::metadata(root) {

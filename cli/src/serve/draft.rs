@@ -80,14 +80,16 @@ impl Draft {
         })
     }
 
-    /// The setting `secret`. With it, the backups are enough for a restore. It is read each time, because [`Self::hand_over`] replaces it.
+    /// The setting `secret`. With it, the backups are enough for a restore. It is read each time, because
+    /// [`Self::hand_over`] replaces it.
     pub fn secret(&self) -> Result<String, CliError> {
         let path = self.dir.draft();
         let missing = || CliError::Failed(format!("{} is missing", path.display()));
         Ok(read::<Stored>(&path)?.ok_or_else(missing)?.secret)
     }
 
-    /// Prepares the setup for another browser. The former one may know the secret, and may have entered its own address as the admin's.
+    /// Prepares the setup for another browser. The former one may know the secret, and may have entered its own address
+    /// as the admin's.
     pub fn hand_over(&self) -> Result<(), CliError> {
         // First, so that no crash leaves a new secret that counts as saved.
         self.store(&Answers {

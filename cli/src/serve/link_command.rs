@@ -1,4 +1,5 @@
-//! `usher setup-link`, and the link that a start prints. The link is a secret, so it goes to standard output and never into a log.
+//! `usher setup-link`, and the link that a start prints. The link is a secret, so it goes to standard output and never
+//! into a log.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -58,7 +59,8 @@ fn print_link(link: &str) {
     ));
 }
 
-/// The terminals of some desktops inherit the variable, so it is compared with the stream, as systemd.exec(5) recommends.
+/// The terminals of some desktops inherit the variable, so it is compared with the stream, as systemd.exec(5)
+/// recommends.
 fn is_output_the_journal() -> bool {
     let journal = std::env::var("JOURNAL_STREAM").ok();
     let output = rustix::fs::fstat(std::io::stdout()).ok();

@@ -4,8 +4,8 @@
 //! empty ─► draft ─► setup pages ─► node.toml ─► cluster, first admin ─► draft removed ─► the node listens
 //! ```
 //!
-//! Until the draft is removed, a start leads to the setup pages, every step can be repeated, and nothing is sold. Afterwards a start
-//! only runs the node from `node.toml`, which belongs to the operator.
+//! Until the draft is removed, a start leads to the setup pages, every step can be repeated, and nothing is sold.
+//! Afterwards a start only runs the node from `node.toml`, which belongs to the operator.
 
 pub(crate) mod answers;
 mod backup_move;
@@ -140,7 +140,8 @@ pub(crate) fn shop_of(file: Option<&Path>) -> Option<ShopDir> {
     (file == dir.settings() && dir.operator_env().exists()).then_some(dir)
 }
 
-/// Refuses the settings in a copied or moved shop's directory, with which a command would change the data of the original.
+/// Refuses the settings in a copied or moved shop's directory, with which a command would change the data of the
+/// original.
 pub(crate) fn check_not_copied(file: Option<&Path>) -> Result<(), CliError> {
     match shop_of(file) {
         Some(dir) => paths::check_are_own(&dir, &dir.load_settings()?),

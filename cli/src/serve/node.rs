@@ -1,4 +1,5 @@
-//! The node of a shop. It runs as in `usher start`, while the cluster's certificates and the copy of the settings are kept current.
+//! The node of a shop. It runs as in `usher start`, while the cluster's certificates and the copy of the settings are
+//! kept current.
 
 use std::process::ExitCode;
 use std::sync::{Arc, OnceLock};

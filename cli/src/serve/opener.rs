@@ -1,4 +1,5 @@
-//! The call with which the setup pages open the shop. The work is done outside of the request, so a closed browser cannot interrupt it.
+//! The call with which the setup pages open the shop. The work is done outside of the request, so a closed browser
+//! cannot interrupt it.
 
 use std::sync::{Arc, OnceLock};
 
@@ -36,7 +37,8 @@ impl Opener {
         (Self { requests, outcome }, Requests { waiting, current })
     }
 
-    /// Opens the shop with the stored answers, and returns when its node listens. Further calls return the same session.
+    /// Opens the shop with the stored answers, and returns when its node listens. Further calls return the same
+    /// session.
     ///
     /// # Errors
     /// A sentence for the operator.

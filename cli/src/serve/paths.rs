@@ -1,7 +1,8 @@
 //! The paths in a shop's settings, when its directory is copied, moved or restored.
 //!
-//! They are absolute, because a relative one would depend on the folder in which a command is started. A path is judged by where it
-//! leads, and not by its spelling. Those that lead into no shop's directory are the operator's choice, and never change.
+//! They are absolute, because a relative one would depend on the folder in which a command is started. A path is judged
+//! by where it leads, and not by its spelling. Those that lead into no shop's directory are the operator's choice, and
+//! never change.
 
 use std::ops::Range;
 use std::path::{Path, PathBuf};
@@ -16,7 +17,8 @@ use super::cluster_tls::{self, shell_word};
 use super::directory::{ShopDir, in_file, resolve};
 use crate::{CliError, print_line};
 
-/// Files without which a shop does not start. If the settings name one that is gone, the rest of its path is the former directory.
+/// Files without which a shop does not start. If the settings name one that is gone, the rest of its path is the former
+/// directory.
 const LANDMARKS: [&str; 2] = ["tls/ca.pem", "secrets/backup.key"];
 
 /// Refuses settings that lead into the directory from which this one was copied or moved.
@@ -64,7 +66,8 @@ pub fn adopt(dir: &ShopDir) -> Result<ExitCode, CliError> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// The settings with each path into `former`, or into any shop's directory, replaced by the same place in `dir`. Comments stay.
+/// The settings with each path into `former`, or into any shop's directory, replaced by the same place in `dir`.
+/// Comments stay.
 pub fn move_into(text: &str, dir: &ShopDir, former: Option<&Path>) -> String {
     let mut changed = text.to_owned();
     for (span, path) in paths_in(text).into_iter().rev() {

@@ -1,10 +1,10 @@
 //! `usher serve --restore`: rebuilds a shop's directory from its backups and its secret.
 //!
-//! The data is written by `usher backup restore`, and the rest comes from the [copy of the settings](super::settings_copy). The
-//! command starts no node. The shop is closed until it is resumed.
+//! The data is written by `usher backup restore`, and the rest comes from the
+//! [copy of the settings](super::settings_copy). The command starts no node. The shop is closed until it is resumed.
 //!
-//! The settings are written first, as `restore.toml`, and get the name `node.toml` last. While that file exists, `data/` and
-//! `secrets/` therefore belong to an unfinished restore, and the next one may delete them.
+//! The settings are written first, as `restore.toml`, and get the name `node.toml` last. While that file exists,
+//! `data/` and `secrets/` therefore belong to an unfinished restore, and the next one may delete them.
 
 use std::fs;
 use std::io::ErrorKind;
@@ -126,7 +126,8 @@ fn read_secret(path: &Path) -> Result<[u8; 32], CliError> {
     })
 }
 
-/// The cluster to restore, and its settings. Those of other shops are ignored, because the secret does not decrypt them.
+/// The cluster to restore, and its settings. Those of other shops are ignored, because the secret does not decrypt
+/// them.
 async fn choose_copy(
     from: &Location,
     secret: &[u8; 32],

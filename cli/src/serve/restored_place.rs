@@ -1,7 +1,8 @@
 //! The place of a restored shop's backups.
 //!
-//! It is the one in the saved settings, because the restore may have read a copy. If that place no longer has the shop's backups, as
-//! when its disk is mounted elsewhere or its keys were replaced, it is the one that the restore has read.
+//! It is the one in the saved settings, because the restore may have read a copy. If that place no longer has the
+//! shop's backups, as when its disk is mounted elsewhere or its keys were replaced, it is the one that the restore has
+//! read.
 
 use std::path::Path;
 

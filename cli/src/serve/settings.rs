@@ -1,6 +1,7 @@
 //! The first `node.toml` of a shop, and its secret files.
 //!
-//! Every value is written in one line, so that later commands can replace a line or a table whatever the operator's texts contain.
+//! Every value is written in one line, so that later commands can replace a line or a table whatever the operator's
+//! texts contain.
 
 use std::fmt::Display;
 use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr};
@@ -51,7 +52,8 @@ impl NewSettings<'_> {
         }
     }
 
-    /// Whether a later step fills the key's table. Until then, its variable would make a table that lacks required keys.
+    /// Whether a later step fills the key's table. Until then, its variable would make a table that lacks required
+    /// keys.
     fn awaits_answer(&self, key: &Key) -> bool {
         match key.path().split_once('.') {
             Some(("mail", _)) => self.answers.mail.is_none(),
@@ -190,7 +192,8 @@ impl NewSettings<'_> {
     }
 }
 
-/// The key of the backups. It is derived, so that the secret is all that the operator has to save. Never change this function.
+/// The key of the backups. It is derived, so that the secret is all that the operator has to save. Never change this
+/// function.
 pub fn backup_key(secret: &[u8; 32]) -> [u8; 32] {
     let hash = Sha256::new_with_prefix(b"usher master key of backups");
     hash.chain_update(secret).finalize().into()

@@ -1,7 +1,8 @@
 //! The copy of `node.toml` and `secrets/` beside the backups, with which a restore needs only the shop's secret.
 //!
-//! The copy has the files with which the node has started. Those that the node reads again while it runs, such as the key of the
-//! backups, are brought up to date before each backup. The others wait for a restart, because they have to fit `node.toml`.
+//! The copy has the files with which the node has started. Those that the node reads again while it runs, such as the
+//! key of the backups, are brought up to date before each backup. The others wait for a restart, because they have to
+//! fit `node.toml`.
 
 use std::collections::BTreeMap;
 use std::io;

@@ -1,4 +1,5 @@
-//! The change of some settings in one table of `node.toml`. Only their lines change, so the operator's edits and comments stay.
+//! The change of some settings in one table of `node.toml`. Only their lines change, so the operator's edits and
+//! comments stay.
 
 use std::path::Path;
 

@@ -1,4 +1,5 @@
-//! The listeners of a shop before its node runs. The setup pages get only requests for the shop's domain that came over HTTPS.
+//! The listeners of a shop before its node runs. The setup pages get only requests for the shop's domain that came over
+//! HTTPS.
 
 use std::net::SocketAddr;
 

@@ -98,7 +98,8 @@ impl Options {
         })
     }
 
-    /// Refuses a domain or a flag that the settings of an open shop contradict. A flag that is left out contradicts nothing.
+    /// Refuses a domain or a flag that the settings of an open shop contradict. A flag that is left out contradicts
+    /// nothing.
     pub fn check_against(&self, config: &Config, dir: &ShopDir) -> Result<(), CliError> {
         let file = dir.settings();
         let (file, url) = (file.display(), config.shop_url());

@@ -188,7 +188,8 @@ impl Tested {
     /// Creates the shop's webhook, in place of the earlier ones at its address.
     ///
     /// # Errors
-    /// With [`Field::Webhook`], `replace` does not allow that, and nothing was changed. After any error, the call can be repeated.
+    /// With [`Field::Webhook`], `replace` does not allow that, and nothing was changed. After any error, the call can
+    /// be repeated.
     pub async fn connect(&self, replace: Replace) -> Result<Connected, Refusal> {
         let webhook = self.gateway.register_webhook(replace).await;
         let webhook = webhook.map_err(|error| match error {

@@ -20,7 +20,8 @@ fn read_line() -> Result<Option<String>, CliError> {
     Ok((bytes.map_err(unreadable)? > 0).then(|| line.trim().to_owned()))
 }
 
-/// Reads a line for each prompt. A terminal does not show them, even if all are pasted at once. `None` if the input ends before.
+/// Reads a line for each prompt. A terminal does not show them, even if all are pasted at once. `None` if the input
+/// ends before.
 pub fn read_secrets<const N: usize>(prompts: [&str; N]) -> Result<Option<[String; N]>, CliError> {
     let shown = stdin().is_terminal().then(|| tcgetattr(stdin()));
     let shown = shown.transpose().map_err(unreadable)?;

@@ -6,7 +6,8 @@ use std::time::Duration;
 
 use raft_node::platform::{Clock, Platform};
 
-/// A step also moves the monotonic time, as if the machine had slept. The log follows a jump of the wall clock alone only slowly.
+/// A step also moves the monotonic time, as if the machine had slept. The log follows a jump of the wall clock alone
+/// only slowly.
 pub struct TrialClock {
     machine: Arc<dyn Clock>,
     first_lag_ms: u64,

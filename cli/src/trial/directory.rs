@@ -1,4 +1,5 @@
-//! The directory of a trial: its marker, the node's data, the provider's payments, and the list of the finished samples.
+//! The directory of a trial: its marker, the node's data, the provider's payments, and the list of the finished
+//! samples.
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind};

@@ -20,14 +20,15 @@ use self::shared::{Progress, Samples, Trial};
 use crate::demo::announce_debug_build;
 use crate::{CliError, interrupted, print_line};
 
-/// Starts a trial on this machine: a shop whose invented organizer has sold about half of a season, a tour and a festival. Payments
-/// are simulated, and no email is sent.
+/// Starts a trial on this machine: a shop whose invented organizer has sold about half of a season, a tour and a
+/// festival. Payments are simulated, and no email is sent.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Args {
     /// Port of the shop, on 127.0.0.1. If it is in use, another free port is taken.
     #[arg(long, default_value_t = 8080)]
     pub port: u16,
-    /// Directory for all data. A later start with it continues with the same events and orders. Default: a temporary directory, removed at the end.
+    /// Directory for all data. A later start with it continues with the same events and orders. Default: a temporary
+    /// directory, removed at the end.
     #[arg(long, value_name = "DIR")]
     pub dir: Option<PathBuf>,
 }

@@ -41,7 +41,8 @@ pub struct Samples {
     pub festival: Sample,
     /// A date of the season whose door is open.
     pub door_event: String,
-    /// The slug of a concert whose waiting room has not opened yet. A trial that an earlier release has created has none.
+    /// The slug of a concert whose waiting room has not opened yet. A trial that an earlier release has created has
+    /// none.
     pub on_sale: Option<String>,
 }
 

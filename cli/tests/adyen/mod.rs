@@ -1,7 +1,7 @@
 //! Goal: a promoter takes payments with Adyen, and the books agree with its settlement reports, also after a restore.
 //!
-//! Method: a node and the stand-in of Adyen (`test-adyen`), which sends each webhook twice and in the wrong order. The live service
-//! is not contacted.
+//! Method: a node and the stand-in of Adyen (`test-adyen`), which sends each webhook twice and in the wrong order. The
+//! live service is not contacted.
 
 use std::path::Path;
 use std::process::Command;
@@ -206,7 +206,8 @@ async fn the_reconciliation_compares_raw_sums_and_fails_without_a_report() {
     cluster.stop().await;
 }
 
-/// After the cut, two more orders are paid, and a ticket of the first and of the second order is refunded. Adyen does not send these webhooks again.
+/// After the cut, two more orders are paid, and a ticket of the first and of the second order is refunded. Adyen does
+/// not send these webhooks again.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn after_a_restore_refunds_wait_for_the_report_and_a_lost_payment_is_returned_on_command() {
     let root = tempfile::tempdir().expect("a directory");

@@ -1,6 +1,6 @@
 //! Goal: the OpenAPI document is valid, describes what the API does, and clients that are generated from it can buy a
-//! ticket. Method: one node with a payment provider, and the usual tools: Redocly's linter, Schemathesis, and generators
-//! for Python and TypeScript.
+//! ticket. Method: one node with a payment provider, and the usual tools: Redocly's linter, Schemathesis, and
+//! generators for Python and TypeScript.
 
 use crate::support;
 

@@ -1,7 +1,7 @@
 //! Goal: the pages about creating, changing and restoring a cluster work as printed, with TLS.
 //!
-//! Method: the stories in `sim-tests/hosts/manual/` run each code block unchanged, against machines in Linux namespaces that have
-//! the manual's host names. A story fails if one of its pages has a block that it did not run.
+//! Method: the stories in `sim-tests/hosts/manual/` run each code block unchanged, against machines in Linux namespaces
+//! that have the manual's host names. A story fails if one of its pages has a block that it did not run.
 //!
 //! `ssh`, `apt-get` and systemd are substitutes: nodes run as the user `usher` with the commands of the shipped unit,
 //! but without its sandbox. Steps in the browser are made through the API.

@@ -14,7 +14,8 @@ use std::collections::BTreeSet;
 use document::procedures;
 use environment::Environment;
 
-/// The pages about running a cluster. Those of `machines.rs`, and those about outside services and accounts, are not among them.
+/// The pages about running a cluster. Those of `machines.rs`, and those about outside services and accounts, are not
+/// among them.
 const DOCUMENT: &str = concat!(
     include_str!("../../../docs/operators/settings.md"),
     include_str!("../../../docs/operators/deployment.md"),

@@ -1,7 +1,8 @@
-//! Goal: `usher export postgres` keeps a real PostgreSQL equal to the cluster, through outages, kills and a restore, and the manual's
-//! queries give the right figures.
+//! Goal: `usher export postgres` keeps a real PostgreSQL equal to the cluster, through outages, kills and a restore,
+//! and the manual's queries give the right figures.
 //!
-//! Method: scripts start the nodes, the database and the exporter. The random seasons (`../seasons/`) check the export as well.
+//! Method: scripts start the nodes, the database and the exporter. The random seasons (`../seasons/`) check the export
+//! as well.
 
 use std::path::PathBuf;
 use std::process::Command;

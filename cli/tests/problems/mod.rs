@@ -1,7 +1,8 @@
-//! Goal: each thing that breaks appears on the home page, in the doctor and in one email, and disappears after its remedy.
+//! Goal: each thing that breaks appears on the home page, in the doctor and in one email, and disappears after its
+//! remedy.
 //!
-//! Method: a process on a small disk of its own, a node with the stand-in of Stripe, and a cluster of three. The clocks of nodes in
-//! this process are advanced to the time at which an email is due.
+//! Method: a process on a small disk of its own, a node with the stand-in of Stripe, and a cluster of three. The clocks
+//! of nodes in this process are advanced to the time at which an email is due.
 
 mod observer;
 

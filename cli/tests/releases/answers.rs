@@ -1,5 +1,5 @@
-//! Recording of a node's API responses about all records of a sale. The responses of a release are stored with its data; later releases
-//! must give the same ones, and may add fields.
+//! Recording of a node's API responses about all records of a sale. The responses of a release are stored with its
+//! data; later releases must give the same ones, and may add fields.
 
 use base::keys::code::ShortCode;
 use catalogue::text;
@@ -24,8 +24,8 @@ const VOLATILE: [&str; 10] = [
 ];
 /// Logs, to which a node adds entries when it starts: an outage extends deadlines, for example.
 const LOGS: [&str; 2] = ["facts", "records"];
-/// Numbers and times that only become higher for the same reason. `at` is the time at which an order was opened, without
-/// outages.
+/// Numbers and times that only become higher for the same reason. `at` is the time at which an order was opened,
+/// without outages.
 const RISING: [&str; 5] = ["admitted_until", "at", "end", "held_until", "next"];
 /// Documents of the operators' listener that show stored records.
 const ADMIN_DOCUMENTS: [&str; 6] = [
@@ -83,7 +83,8 @@ impl Question {
         let (target, body) = (("GET", &*self.path), ("application/json", &b""[..]));
         let answer = api.send(self.listener, target, body, self.token.as_deref());
         let mut answer = answer.await;
-        // After an outage, only the second is known in which an unpaid order was opened. These orders are opened faster.
+        // After an outage, only the second is known in which an unpaid order was opened. These orders are opened
+        // faster.
         if self.path == "/api/v1/organizer/orders"
             && let Some(Value::Array(orders)) = answer.body.get_mut("orders")
         {
@@ -250,8 +251,8 @@ pub fn is_old_typed_code(ticket: &Value, code: &str) -> bool {
     !code.is_empty() && id.is_some_and(is_old)
 }
 
-/// Whether a recorded field has ended with the typed codes from below cluster version 5. Their tickets show new codes, and
-/// `held::scan_tickets` checks what the recorded ones do at a door.
+/// Whether a recorded field has ended with the typed codes from below cluster version 5. Their tickets show new codes,
+/// and `held::scan_tickets` checks what the recorded ones do at a door.
 fn is_about_old_codes(record: &Value, field: &str) -> bool {
     let is_old = |field: &str| record[field].as_str().is_some_and(|it| is_old_typed_code(record, it));
     match field {

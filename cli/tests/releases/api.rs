@@ -64,7 +64,8 @@ fn content(answer: &Reply<'_>) -> String {
     String::from_utf8_lossy(&text).into_owned()
 }
 
-/// The document, or those of a stream; the text of an answer in plain text or XML; `null` for everything else, such as pictures.
+/// The document, or those of a stream; the text of an answer in plain text or XML; `null` for everything else, such as
+/// pictures.
 fn document(answer: &Reply<'_>, text: &str) -> Value {
     let parse = |document| serde_json::from_str::<Value>(document).expect("JSON");
     let kind = answer.header("content-type").unwrap_or_default();

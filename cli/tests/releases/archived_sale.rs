@@ -1,4 +1,5 @@
-//! The part of a sale that ends in the archive: an event on two shards, with an invoice, its correction, and a reversed bank transfer.
+//! The part of a sale that ends in the archive: an event on two shards, with an invoice, its correction, and a reversed
+//! bank transfer.
 
 use serde_json::{Value, json};
 

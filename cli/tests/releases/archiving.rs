@@ -1,4 +1,5 @@
-//! Archives the events of a release after the upgrade, and restores them. Their orders and tickets read the same throughout.
+//! Archives the events of a release after the upgrade, and restores them. Their orders and tickets read the same
+//! throughout.
 
 use std::time::Instant;
 
@@ -51,7 +52,8 @@ pub async fn archive(api: &Api, events: &[String]) {
     await_dropped(api, events).await;
 }
 
-/// A reversal that was only listed below cluster version 7 suspends its order with the next import, until a clerk decides.
+/// A reversal that was only listed below cluster version 7 suspends its order with the next import, until a clerk
+/// decides.
 async fn dismiss_reversals(api: &Api) {
     let bank = api.get("/api/v1/organizer/bank", Some(ORGANIZER)).await;
     let entries = bank.body["entries"].as_array().into_iter().flatten();
@@ -62,7 +64,8 @@ async fn dismiss_reversals(api: &Api) {
     }
 }
 
-/// Releases the holds, and closes the sales that have begun and whose events have no date. Returns the ids of those events.
+/// Releases the holds, and closes the sales that have begun and whose events have no date. Returns the ids of those
+/// events.
 async fn finish_sales(api: &Api, recorded: &[Recorded]) -> Vec<String> {
     let id = |record: &Value, field: &str| record[field].as_str().expect("an id").to_owned();
     for (buyer, order) in recorded.iter().filter_map(|it| it.record_of("orders")) {

@@ -23,8 +23,8 @@ struct Change {
     reason: String,
 }
 
-/// Compares the changes that were found in one `scope`, such as `0.6-17b40b0 settings: `, with the list. Returns those that are
-/// not intended, and those that are listed and do not exist.
+/// Compares the changes that were found in one `scope`, such as `0.6-17b40b0 settings: `, with the list. Returns those
+/// that are not intended, and those that are listed and do not exist.
 pub fn unexpected(scope: &str, found: &[String]) -> Vec<String> {
     let intended: Intended = toml::from_str(INTENDED).expect("releases/intended.toml is valid");
     unexpected_in(&intended, scope, found)

@@ -1,5 +1,5 @@
-//! The fields of all answers that a sale gets, by request: also of those that no `GET` repeats, and of the operators' documents,
-//! which the OpenAPI document does not describe.
+//! The fields of all answers that a sale gets, by request: also of those that no `GET` repeats, and of the operators'
+//! documents, which the OpenAPI document does not describe.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,8 +9,8 @@ use serde_json::Value;
 /// Types by the path of a field, such as ` orders [] status`.
 type Fields = BTreeMap<String, BTreeSet<String>>;
 
-/// A field that an answer has only while the provider carries out a refund, so a sale may or may not see it. The comparison of the
-/// OpenAPI documents covers it.
+/// A field that an answer has only while the provider carries out a refund, so a sale may or may not see it. The
+/// comparison of the OpenAPI documents covers it.
 const TRANSIENT: &str = " money pending";
 
 #[derive(Debug, Default, Serialize, Deserialize)]

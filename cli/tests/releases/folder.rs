@@ -10,8 +10,8 @@
 //! | `interfaces/settings/N.toml`, `N.printed.toml` | every setting in some file, and its `usher config print` |
 //! | `interfaces/metrics.jsonl` | name, type and labels of every metric |
 //!
-//! The folder itself is a recording of a node that was stopped. Its folders `killed` and `killed-in-upgrade` are further recordings
-//! (`recorder`).
+//! The folder itself is a recording of a node that was stopped. Its folders `killed` and `killed-in-upgrade` are
+//! further recordings (`recorder`).
 //!
 //! | file | content |
 //! |---|---|

@@ -12,7 +12,8 @@ const SCANS: &str = "/api/v1/gate/scans";
 /// The node's clock decides whether a door is open.
 const SCANNED_AT: &str = "2027-01-01T00:00:00Z";
 
-/// A request that uses something that a release has issued. It is sent to later releases only, because it may use that thing up.
+/// A request that uses something that a release has issued. It is sent to later releases only, because it may use that
+/// thing up.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Use {
@@ -89,8 +90,8 @@ impl Use {
     }
 }
 
-/// Scans each form in which the release has shown a ticket's code. All forms of a valid ticket admit, except a typed code that can be
-/// calculated, and those of others do not.
+/// Scans each form in which the release has shown a ticket's code. All forms of a valid ticket admit, except a typed
+/// code that can be calculated, and those of others do not.
 pub async fn scan_tickets(api: &Api, recorded: &[Recorded]) {
     let (mut scan_ids, mut admitted) = ((2..).map(Uuid::from_u128), 0);
     for (_, ticket) in recorded.iter().filter_map(|it| it.record_of("tickets")) {

@@ -1,5 +1,5 @@
-//! Goal: programs can use the routes, fields, commands, settings and metrics of the previous release. The data of every release opens
-//! whole, and the tickets, links and tokens that it has issued stay valid.
+//! Goal: programs can use the routes, fields, commands, settings and metrics of the previous release. The data of every
+//! release opens whole, and the tickets, links and tokens that it has issued stay valid.
 //!
 //! Method: each release has a folder that was written by its own program (`folder`, `recorder`; ADR 0015). The tests
 //! compare the present program with them. Intended changes are listed in `cli/releases/intended.toml`.

@@ -1,9 +1,11 @@
-//! Payments, a refund and reservations that are in progress when a cluster is killed, and their outcomes after an upgrade.
+//! Payments, a refund and reservations that are in progress when a cluster is killed, and their outcomes after an
+//! upgrade.
 //!
-//! All orders have seats in two shards. They belong to a house and to buyers of their own, so that no recorded answer depends on them.
+//! All orders have seats in two shards. They belong to a house and to buyers of their own, so that no recorded answer
+//! depends on them.
 //!
-//! No timing decides what the kill interrupts. The provider is paused until after it, so the payments stay open. The nodes are paused
-//! first, and killed only if their logs have open transactions.
+//! No timing decides what the kill interrupts. The provider is paused until after it, so the payments stay open. The
+//! nodes are paused first, and killed only if their logs have open transactions.
 
 use std::net::SocketAddr;
 use std::path::Path;
@@ -59,7 +61,8 @@ pub struct OpenWork {
 }
 
 impl OpenWork {
-    /// Leaves a payment at the buyer's bank, and sends the other payments and the refund to a provider that is then paused.
+    /// Leaves a payment at the buyer's bank, and sends the other payments and the refund to a provider that is then
+    /// paused.
     pub async fn begin(cluster: &Cluster, api: &mut Api) -> Self {
         let mut reservations = open_sale(api).await;
         let (mut orders, mut reservation_time) = (Vec::new(), Duration::MAX);

@@ -1,4 +1,5 @@
-//! Compares OpenAPI documents as a client of the older one would: its requests have to be accepted, and its answers understood.
+//! Compares OpenAPI documents as a client of the older one would: its requests have to be accepted, and its answers
+//! understood.
 
 use std::collections::{BTreeMap, BTreeSet};
 

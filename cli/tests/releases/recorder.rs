@@ -80,7 +80,8 @@ pub async fn record_killed(program: &Path, origin: Origin<'_>, to: &Folder) {
 pub enum Origin<'a> {
     NewNode,
     ThreeNewNodes,
-    /// The stopped node of an earlier release. The upgrade is not finished, so the program writes data of that cluster version.
+    /// The stopped node of an earlier release. The upgrade is not finished, so the program writes data of that cluster
+    /// version.
     DataOf(&'a Folder),
 }
 

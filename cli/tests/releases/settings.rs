@@ -31,7 +31,8 @@ const VALUES: [(&str, &str); 9] = [
 /// A setting that need not be in a file: its section (empty for the first one), name and value.
 type Setting = (String, String, Value);
 
-/// Writes a file with the required settings, and as many as are needed to contain all others, because some exclude each other.
+/// Writes a file with the required settings, and as many as are needed to contain all others, because some exclude each
+/// other.
 pub fn record(program: &Path, folder: &Folder) {
     let defaults = usher(program, &["config", "defaults"]).expect("all settings");
     let (required, mut left) = parse_defaults(&defaults);
@@ -161,7 +162,8 @@ impl Judge<'_> {
         (table, refused)
     }
 
-    /// Adds all settings of a section, or all but one, which excludes another one. A single setting can replace a required one.
+    /// Adds all settings of a section, or all but one, which excludes another one. A single setting can replace a
+    /// required one.
     fn fill_section(&self, table: &Table, section: &[Setting]) -> Option<(Table, Option<Setting>)> {
         let with = |table: &Table, settings: &[Setting]| {
             let mut table = table.clone();
@@ -244,7 +246,8 @@ pub fn compare(folder: &Folder) -> Vec<String> {
     changes
 }
 
-/// Takes out the settings that this release does not have, so that the others can be compared. Returns a change for each.
+/// Takes out the settings that this release does not have, so that the others can be compared. Returns a change for
+/// each.
 fn take_removed(table: &mut Table) -> Vec<String> {
     let paths = flat(table).map(|(path, _)| path);
     let is_removed = |path: &String| KEYS.iter().all(|key| key.variable() != variable(path));

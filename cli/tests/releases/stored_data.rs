@@ -163,8 +163,8 @@ impl<'a> Site<'a> {
         succeed(&["verify"].into_iter().chain(dirs).chain(provider).collect::<Vec<_>>()).await;
     }
 
-    /// Compares before and after `usher cluster upgrade --finish`, with which decisions of the present release begin, and through
-    /// a front. Then goes on with the sale, and verifies the result.
+    /// Compares before and after `usher cluster upgrade --finish`, with which decisions of the present release begin,
+    /// and through a front. Then goes on with the sale, and verifies the result.
     async fn compare(&self, recorded: &[Recorded], configs: &[Config]) -> Vec<String> {
         let (scope, now_ms) = (&self.recording.scope("data"), self.identity.recorded_at_ms);
         let (first, is_restored) = (&configs[0], configs[0].lineage.is_some());

@@ -1,4 +1,5 @@
-//! Folders of a node as they are kept in the repository: each file compressed, so that a change of one shows in the history.
+//! Folders of a node as they are kept in the repository: each file compressed, so that a change of one shows in the
+//! history.
 
 use std::fs::{self, File};
 use std::io::{self, Read};

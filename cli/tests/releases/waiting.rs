@@ -1,7 +1,8 @@
-//! Goal: old data is not served until every member runs this release, and meanwhile an operator can see why, save the data, and change
-//! the members.
+//! Goal: old data is not served until every member runs this release, and meanwhile an operator can see why, save the
+//! data, and change the members.
 //!
-//! Method: two of the three nodes of the oldest killed cluster start. The third imitates the previous release, then stays down, and at last starts too.
+//! Method: two of the three nodes of the oldest killed cluster start. The third imitates the previous release, then
+//! stays down, and at last starts too.
 
 use std::time::{Duration, Instant};
 

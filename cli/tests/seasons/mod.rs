@@ -1,9 +1,10 @@
-//! Goal: after random seasons, every report about money is right to the cent, also with killed nodes and after a restore.
+//! Goal: after random seasons, every report about money is right to the cent, also with killed nodes and after a
+//! restore.
 //!
-//! Method: scripts start the nodes and run the seasons over HTTP. `main.mjs` makes one step at a time and compares the reports with an
-//! independent model; `cargo xtask seasons N` runs more of its seasons. In `outside/`, Adyen and a bank take money back, and their books
-//! are compared with the journal. In `clerks/`, six clerks make `CLERK_CHANGES` changes concurrently, and the books are compared with
-//! each other.
+//! Method: scripts start the nodes and run the seasons over HTTP. `main.mjs` makes one step at a time and compares the
+//! reports with an independent model; `cargo xtask seasons N` runs more of its seasons. In `outside/`, Adyen and a bank
+//! take money back, and their books are compared with the journal. In `clerks/`, six clerks make `CLERK_CHANGES`
+//! changes concurrently, and the books are compared with each other.
 
 use std::ffi::OsString;
 use std::path::Path;

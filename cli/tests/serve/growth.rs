@@ -1,7 +1,7 @@
 //! The manual's page on growing to three nodes, with its commands as printed.
 //!
-//! Only addresses are replaced. The three machines are loopback addresses with a folder each, and the scripts `ssh` and `systemctl`
-//! beside this file stand for those programs.
+//! Only addresses are replaced. The three machines are loopback addresses with a folder each, and the scripts `ssh` and
+//! `systemctl` beside this file stand for those programs.
 
 use std::fs::{self, File};
 use std::net::SocketAddr;
@@ -65,8 +65,8 @@ impl Machines {
         self.dir.join(HOSTS[0]).join("var/lib/usher-shop")
     }
 
-    /// Follows the page for the shop of this process, and puts a proxy at the shop's address. The nodes serve HTTPS with
-    /// `shop.pem` in the folder `certificate`. Returns the output.
+    /// Follows the page for the shop of this process, and puts a proxy at the shop's address. The nodes serve HTTPS
+    /// with `shop.pem` in the folder `certificate`. Returns the output.
     pub async fn grow(&mut self, shop_pid: u32, shop: SocketAddr, certificate: &Path) -> String {
         fs::write(self.dir.join(HOSTS[0]).join("pid"), shop_pid.to_string()).expect("a file");
         let blocks = between(PAGE, "```sh\n", "```");

@@ -1,8 +1,8 @@
-//! Goal: one command leads from an empty directory to a paid ticket over HTTPS, and that shop survives restarts, the loss of its
-//! machine, and its growth to three nodes.
+//! Goal: one command leads from an empty directory to a paid ticket over HTTPS, and that shop survives restarts, the
+//! loss of its machine, and its growth to three nodes.
 //!
-//! Method: one story with one browser, whose admin and buyer never sign in a second time. Pebble validates the domains by HTTP-01,
-//! `aiosmtpd` receives the emails, and `test-stripe` takes the payments. Every restart is a kill.
+//! Method: one story with one browser, whose admin and buyer never sign in a second time. Pebble validates the domains
+//! by HTTP-01, `aiosmtpd` receives the emails, and `test-stripe` takes the payments. Every restart is a kill.
 
 mod browser;
 mod growth;
@@ -208,8 +208,8 @@ impl Story {
         wait_for(|| self.outside.visit(house_url));
     }
 
-    /// Deletes all but the backups, and restores the shop into `dir`, after each mistake that an operator can make. Returns the
-    /// sign-in link.
+    /// Deletes all but the backups, and restores the shop into `dir`, after each mistake that an operator can make.
+    /// Returns the sign-in link.
     fn restore(&mut self, dir: &Path, secret: &str) -> String {
         let old = std::mem::replace(&mut self.shop.dir, dir.to_owned());
         let (shop, beside) = (&self.shop, dir.parent().expect("a parent"));

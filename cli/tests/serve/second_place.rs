@@ -1,6 +1,7 @@
 //! Goal: a shop whose directory was deleted is restored from its second place, with only the saved secret.
 //!
-//! Method: as in `starts`. The place is chosen in the setup, moved in the back office, and mounted elsewhere for the restore.
+//! Method: as in `starts`. The place is chosen in the setup, moved in the back office, and mounted elsewhere for the
+//! restore.
 
 use std::fs;
 use std::path::Path;

@@ -1,6 +1,7 @@
 //! Goal: a start of `usher serve` with bad input names the cause and loses nothing, before and after the setup.
 //!
-//! Method: the shop runs with `--behind-proxy`, and the test is its proxy, so it needs no certificate authority and no browser.
+//! Method: the shop runs with `--behind-proxy`, and the test is its proxy, so it needs no certificate authority and no
+//! browser.
 
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};

@@ -1,12 +1,13 @@
-//! Goal: people buy tickets in a real browser, with a keyboard, without scripts, on a small phone, and while a node fails.
+//! Goal: people buy tickets in a real browser, with a keyboard, without scripts, on a small phone, and while a node
+//! fails.
 //!
 //! Method: a cluster with its payment provider, and Chromium. The checks are in `checks.mjs` and `hall.mjs`.
-//! `pages.mjs` opens every page in every size, and `organizer-pages.mjs` those of organizers. `organizer.mjs` puts an event on sale
-//! without an API call, `halls.mjs` draws halls, `after-sale.mjs` transfers, resells and returns tickets, and `season.mjs` does every
-//! task of a ticket office.
+//! `pages.mjs` opens every page in every size, and `organizer-pages.mjs` those of organizers. `organizer.mjs` puts an
+//! event on sale without an API call, `halls.mjs` draws halls, `after-sale.mjs` transfers, resells and returns tickets,
+//! and `season.mjs` does every task of a ticket office.
 //!
-//! `SHOP_SCREENSHOTS=target/screenshots` also takes pictures, `SHOP_LANGUAGES=en,de` chooses the languages of `pages.mjs`, and
-//! `SHOP_CHECKS=leader` runs only the checks with this word in their name.
+//! `SHOP_SCREENSHOTS=target/screenshots` also takes pictures, `SHOP_LANGUAGES=en,de` chooses the languages of
+//! `pages.mjs`, and `SHOP_CHECKS=leader` runs only the checks with this word in their name.
 
 mod domain;
 
@@ -31,8 +32,8 @@ use crate::support;
 
 const PACKAGES: &str = "playwright-core@1.66.1 axe-core@4.14.2";
 const SHARDS: u16 = 4;
-/// The scripts that run on three nodes, where requests are forwarded and followers lag: those with all tasks of buyers and of the
-/// staff. The others need less CPU time with one node.
+/// The scripts that run on three nodes, where requests are forwarded and followers lag: those with all tasks of buyers
+/// and of the staff. The others need less CPU time with one node.
 const ON_THREE_NODES: [&str; 2] = ["checks", "season"];
 const DAY_MS: i64 = 86_400_000;
 const TIMEOUTS: Timeouts = Timeouts {

@@ -1,7 +1,7 @@
 //! Goal: people sign in with a code that a mail server delivers, or at an identity provider, and buy over HTTPS.
 //!
-//! Method: real servers of others: `aiosmtpd` stores the mails, `oidc-provider` is the identity provider, and Chromium is the
-//! browser. The second test lets many people sign in at once while the node that sends the mails is killed;
+//! Method: real servers of others: `aiosmtpd` stores the mails, `oidc-provider` is the identity provider, and Chromium
+//! is the browser. The second test lets many people sign in at once while the node that sends the mails is killed;
 //! `SIGN_IN_PEOPLE=10000` sets their number.
 
 use crate::support;

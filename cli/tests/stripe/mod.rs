@@ -1,9 +1,9 @@
 //! Goal: a promoter takes payments with Stripe, and the books of provider, ledger and accounting agree.
 //!
-//! Method: three nodes and the stand-in of Stripe (`test-stripe`), which refuses what the pinned version of Stripe's API
-//! refuses, and sends each webhook twice and in the wrong order. One buyer confirms the payment with the bank, one is declined
-//! first, one closes the bank's page; then a single ticket is refunded. In a browser, a stand-in replaces Stripe.js. The live
-//! service is not contacted.
+//! Method: three nodes and the stand-in of Stripe (`test-stripe`), which refuses what the pinned version of Stripe's
+//! API refuses, and sends each webhook twice and in the wrong order. One buyer confirms the payment with the bank, one
+//! is declined first, one closes the bank's page; then a single ticket is refunded. In a browser, a stand-in replaces
+//! Stripe.js. The live service is not contacted.
 
 use std::path::Path;
 use std::process::Command;

@@ -39,8 +39,8 @@ pub struct StateDigests {
 }
 
 impl StateDigests {
-    /// Records the digests from now on. Several nodes do so from their start, and are compared. A single node does not, because each
-    /// digest reads the whole state.
+    /// Records the digests from now on. Several nodes do so from their start, and are compared. A single node does not,
+    /// because each digest reads the whole state.
     pub fn record(&self) {
         self.is_recording.store(true, Ordering::Relaxed);
     }

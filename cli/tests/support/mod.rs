@@ -34,8 +34,8 @@ pub const PICTURE: &[u8] = &[
 /// The same engine as in `chromium`, without the windows and toolbars around each page, which take much of its time.
 const CHROMIUM: &str = "chromium-headless-shell";
 
-/// The folder in which `node` finds these npm packages, `playwright-core` among them, and the program of a browser. `None`:
-/// one is missing, and the calling test is skipped.
+/// The folder in which `node` finds these npm packages, `playwright-core` among them, and the program of a browser.
+/// `None`: one is missing, and the calling test is skipped.
 pub async fn browser(packages: &'static str) -> Option<(PathBuf, PathBuf)> {
     let install = move || {
         let playwright = test_programs::npm("playwright-core", packages)?;

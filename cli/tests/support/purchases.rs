@@ -1,4 +1,5 @@
-//! A buyer at a real node, who repeats each request until it succeeds: shards learn of events a moment later, and leaders change.
+//! A buyer at a real node, who repeats each request until it succeeds: shards learn of events a moment later, and
+//! leaders change.
 
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
@@ -29,7 +30,8 @@ impl TestBuyer {
         Self::new(node, &bearer(&token.expect("a token")))
     }
 
-    /// Holds places, and returns the order's id. `wanted` is a list of seat ids, or the fields of the request without `event_id`.
+    /// Holds places, and returns the order's id. `wanted` is a list of seat ids, or the fields of the request without
+    /// `event_id`.
     pub async fn reserve(&self, event: &str, mut wanted: Value) -> String {
         if wanted.is_array() {
             wanted = json!({ "seat_ids": wanted });

@@ -1,6 +1,8 @@
-//! Goal: `usher try` sells its samples once and correctly, each link of its welcome page works, and no other command runs its data.
+//! Goal: `usher try` sells its samples once and correctly, each link of its welcome page works, and no other command
+//! runs its data.
 //!
-//! Method: one trial, whose first run is killed. `welcome.mjs` visits the second one in Chromium, and the third one continues it.
+//! Method: one trial, whose first run is killed. `welcome.mjs` visits the second one in Chromium, and the third one
+//! continues it.
 
 use std::path::Path;
 use std::process::Stdio;

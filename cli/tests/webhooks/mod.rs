@@ -1,5 +1,6 @@
-//! Goal: a receiver that uses the package `standardwebhooks` and fails half of the time verifies and gets every fact, also when the
-//! sending node is killed. Method: three real nodes, and `receiver.mjs` on loopback, which also checks Ed25519 with Node's `crypto`.
+//! Goal: a receiver that uses the package `standardwebhooks` and fails half of the time verifies and gets every fact,
+//! also when the sending node is killed. Method: three real nodes, and `receiver.mjs` on loopback, which also checks
+//! Ed25519 with Node's `crypto`.
 
 use std::process::Stdio;
 use std::time::Duration;

@@ -1,5 +1,6 @@
-//! Tools that use a cluster from outside, over HTTP: local clusters of child processes ([`local_cluster`]), a [`client`] for them, the
-//! sale with simulated buyers behind `usher demo` ([`demo`]), the benchmarks ([`mod@bench`]) and the sandbox payment provider ([`sandbox`]).
+//! Tools that use a cluster from outside, over HTTP: local clusters of child processes ([`local_cluster`]), a
+//! [`client`] for them, the sale with simulated buyers behind `usher demo` ([`demo`]), the benchmarks ([`mod@bench`])
+//! and the sandbox payment provider ([`sandbox`]).
 //!
 //! `demo` and `bench` use the other modules, and not each other.
 

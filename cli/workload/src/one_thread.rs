@@ -4,7 +4,8 @@ use std::thread::JoinHandle;
 
 use tokio::sync::oneshot;
 
-/// Runs `work` on a new thread with a single-threaded runtime. Dropping the future drops the work, and waits for the thread.
+/// Runs `work` on a new thread with a single-threaded runtime. Dropping the future drops the work, and waits for the
+/// thread.
 pub async fn on_one_thread<T, W, F>(work: W) -> T
 where
     T: Send + 'static,

@@ -1,9 +1,9 @@
 //! The nodes of the cluster and the desired placement of its Raft groups (ADR 0101).
 //!
-//! A core node has a replica of every group, as a voter or as a learner, so that it can read locally. A shard node follows the
-//! system group, and has only the shards in which it votes. Operators set a node's *state*. The *placement* names the desired
-//! voters and the preferred leader of each group. The placement reconciler changes the groups until their actual membership
-//! matches it.
+//! A core node has a replica of every group, as a voter or as a learner, so that it can read locally. A shard node
+//! follows the system group, and has only the shards in which it votes. Operators set a node's *state*. The *placement*
+//! names the desired voters and the preferred leader of each group. The placement reconciler changes the groups until
+//! their actual membership matches it.
 
 mod codec;
 mod registry;
@@ -90,7 +90,8 @@ pub struct Placement {
     pub groups: BTreeMap<u32, GroupPlacement>,
     /// `None` unless shards are being added.
     pub new_shards: Option<NewShards>,
-    /// Groups and shard nodes that are no desired voters of them any more, but may still be members. Their replicas stay open.
+    /// Groups and shard nodes that are no desired voters of them any more, but may still be members. Their replicas
+    /// stay open.
     pub retiring: BTreeSet<(u32, u64)>,
 }
 

@@ -79,7 +79,8 @@ impl Registry {
         open.collect()
     }
 
-    /// Replaces the desired voters and leaders, and raises the placement's version. Shard nodes that lose a vote begin to retire.
+    /// Replaces the desired voters and leaders, and raises the placement's version. Shard nodes that lose a vote begin
+    /// to retire.
     pub fn replace_placement(&mut self, replication: u8, groups: BTreeMap<u32, GroupPlacement>) {
         let before = std::mem::replace(&mut self.placement.groups, groups);
         let mut retiring = std::mem::take(&mut self.placement.retiring);

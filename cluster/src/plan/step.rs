@@ -99,7 +99,8 @@ pub enum Reason {
     LeaderNotReady { node: u64 },
     /// Fewer nodes may vote than each group needs voters.
     TooFewMembers { members: usize, replication: u8 },
-    /// The remaining nodes have too few copies of files that a leaving node may have. No node that answers has `unavailable` of them.
+    /// The remaining nodes have too few copies of files that a leaving node may have. No node that answers has
+    /// `unavailable` of them.
     FilesMissing {
         node: u64,
         files: usize,

@@ -33,7 +33,8 @@ pub fn repair(
     Ok(groups)
 }
 
-/// The present placement with further shards, up to the number `shards`. The other groups keep their voters and leaders.
+/// The present placement with further shards, up to the number `shards`. The other groups keep their voters and
+/// leaders.
 pub fn with_shards(registry: &Registry, shards: u16) -> Result<BTreeMap<u32, GroupPlacement>, Unplaceable> {
     let placement = registry.placement();
     let added = placement.last_group() + 1..=u32::from(shards);
@@ -44,8 +45,8 @@ pub fn with_shards(registry: &Registry, shards: u16) -> Result<BTreeMap<u32, Gro
     Ok(groups)
 }
 
-/// Spreads votes and leaderships evenly over nodes, and the voters of each group over zones. The votes in shards go to shard nodes
-/// wherever the zones allow it.
+/// Spreads votes and leaderships evenly over nodes, and the voters of each group over zones. The votes in shards go to
+/// shard nodes wherever the zones allow it.
 ///
 /// `load` is the cost of leading each group, in any unit. Groups without an entry cost nothing.
 pub fn balance(

@@ -1,5 +1,5 @@
-//! Assigns voters to groups. An even spread over zones comes first, then shard nodes instead of core nodes, then an equal
-//! number of votes per node, then as few changes as possible.
+//! Assigns voters to groups. An even spread over zones comes first, then shard nodes instead of core nodes, then an
+//! equal number of votes per node, then as few changes as possible.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,7 +1,7 @@
 //! Changes of sold tickets: transfers, self-service returns, resale and seat changes.
 //!
-//! Only the module `seats/` may change the status of a seat. So the code that updates seats for these operations is there, in `owners.rs`,
-//! `on_sale.rs` and `moved.rs`.
+//! Only the module `seats/` may change the status of a seat. So the code that updates seats for these operations is
+//! there, in `owners.rs`, `on_sale.rs` and `moved.rs`.
 
 mod move_prices;
 mod move_tickets;

@@ -1,8 +1,8 @@
 //! Prices of sold tickets after a *move*, which is a change to other seats or ticket types.
 //!
-//! The new price depends only on the new seat, the ticket type and the terms of the purchase, and not on earlier moves. For example, a
-//! ticket bought with a 10 % promo code costs €90 on a €100 seat, whichever seats it had before. Below cluster version 6, a moved ticket
-//! keeps the amount of its current discount instead.
+//! The new price depends only on the new seat, the ticket type and the terms of the purchase, and not on earlier moves.
+//! For example, a ticket bought with a 10 % promo code costs €90 on a €100 seat, whichever seats it had before. Below
+//! cluster version 6, a moved ticket keeps the amount of its current discount instead.
 
 use crate::command::MoveTickets;
 use crate::events::{EventPlan, EventRules};
@@ -12,8 +12,9 @@ use crate::version;
 use crate::vouchers::Discount;
 use crate::{Money, PlaceMask};
 
-/// The total price of an order after some of its tickets have moved to other seats. `from` has the tickets' old places in the order, and
-/// `prices` has the prices of the new seats. Example: an order of 100 costs 120 after a move from a seat of 40 to a seat of 60.
+/// The total price of an order after some of its tickets have moved to other seats. `from` has the tickets' old places
+/// in the order, and `prices` has the prices of the new seats. Example: an order of 100 costs 120 after a move from a
+/// seat of 40 to a seat of 60.
 pub(super) fn amount_after(order: &Order, from: &[u8], prices: &[SeatPrice]) -> Money {
     let given_back = from.iter().filter_map(|place| order.price_at(*place));
     let given_back: Money = given_back.map(|seat| seat.price).sum();
@@ -21,9 +22,9 @@ pub(super) fn amount_after(order: &Order, from: &[u8], prices: &[SeatPrice]) -> 
     order.amount().saturating_sub(given_back) + added
 }
 
-/// Computes the ticket type and price of each ticket after a change of seats. If `is_kept` is set, the tickets keep their old prices.
-/// Returns `None` if a ticket's type is not sold in its new section, or if the change asks for the best available seats instead of naming
-/// them.
+/// Computes the ticket type and price of each ticket after a change of seats. If `is_kept` is set, the tickets keep
+/// their old prices. Returns `None` if a ticket's type is not sold in its new section, or if the change asks for the
+/// best available seats instead of naming them.
 pub(super) fn new_prices(
     order: &Order,
     plan: &EventPlan,
@@ -61,8 +62,9 @@ pub(super) fn new_prices(
     Some(prices)
 }
 
-/// The discount that a ticket keeps when it moves to another seat, below cluster version 6. A complimentary ticket stays free. Any other
-/// ticket keeps the absolute amount of its discount: €10 off a €100 seat becomes €10 off a €200 seat.
+/// The discount that a ticket keeps when it moves to another seat, below cluster version 6. A complimentary ticket
+/// stays free. Any other ticket keeps the absolute amount of its discount: €10 off a €100 seat becomes €10 off a €200
+/// seat.
 fn kept_discount(seat: SeatPrice) -> Discount {
     if seat.is_complimentary() {
         Discount::Price(Money::ZERO)
@@ -85,8 +87,8 @@ impl Order {
         })
     }
 
-    /// The discount that a ticket would get after moving to a seat in `section` whose list price is `full`. `place` is the ticket's index
-    /// in its order.
+    /// The discount that a ticket would get after moving to a seat in `section` whose list price is `full`. `place` is
+    /// the ticket's index in its order.
     fn discount_on(&self, plan: &EventPlan, place: u8, section: SectionNo, full: Money) -> Option<Money> {
         let rules = &plan.rules;
         if let Some(code) = self.code_discount(rules, place) {
@@ -94,7 +96,8 @@ impl Order {
             let applies = voucher.is_none_or(|it| it.counts_in(plan, section));
             return Some(if applies { code.of(full) } else { Money::ZERO });
         }
-        // A clerk has waived a difference in an exchange, or the code was deleted. That amount is not charged later, and never refunded.
+        // A clerk has waived a difference in an exchange, or the code was deleted. That amount is not charged later,
+        // and never refunded.
         let first = self.first_price(place)?;
         Some(if first.is_complimentary() {
             full
@@ -103,8 +106,8 @@ impl Order {
         })
     }
 
-    /// The discount that the order's promo code gives on the ticket at `place`. Returns `None` if no promo code covers that ticket, or if
-    /// the event no longer has the promo code.
+    /// The discount that the order's promo code gives on the ticket at `place`. Returns `None` if no promo code covers
+    /// that ticket, or if the event no longer has the promo code.
     fn code_discount(&self, rules: &EventRules, place: u8) -> Option<Discount> {
         let used = self.voucher().filter(|used| used.covers(place.into()))?;
         used.discount(rules)

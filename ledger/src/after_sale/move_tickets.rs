@@ -1,7 +1,9 @@
-//! Moves of a paid order's tickets to other seats or types. The old seats are freed and the new ones are sold, both or neither (P2).
+//! Moves of a paid order's tickets to other seats or types. The old seats are freed and the new ones are sold, both or
+//! neither (P2).
 //!
-//! The new seats are further legs of the order, so its payment stays where it is. Example: after a move from a seat of 40 to one
-//! of 60, the box office collects a surcharge of 20. After a move to a seat of 30, the difference of 10 is refunded.
+//! The new seats are further legs of the order, so its payment stays where it is. Example: after a move from a seat of
+//! 40 to one of 60, the box office collects a surcharge of 20. After a move to a seat of 30, the difference of 10 is
+//! refunded.
 
 use super::move_prices::{amount_after, new_prices};
 use super::moves::Move;
@@ -33,8 +35,8 @@ struct CheckedMove {
 }
 
 impl Ledger {
-    /// Handles [`Command::MoveTickets`](crate::Command::MoveTickets): gives tickets of a paid order other seats, and settles the
-    /// difference in price.
+    /// Handles [`Command::MoveTickets`](crate::Command::MoveTickets): gives tickets of a paid order other seats, and
+    /// settles the difference in price.
     pub(crate) fn move_tickets(&mut self, moved: &MoveTickets, now: Timestamp) -> Outcome {
         let id = moved.order;
         let Some((order, checked)) = self.plan_move(moved)? else {
@@ -71,8 +73,8 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// Checks whether [`Command::MoveTickets`](crate::Command::MoveTickets) would succeed now, without changing anything. Only this shard's
-    /// checks are run. Returns `false` if the same change of seats has already been made.
+    /// Checks whether [`Command::MoveTickets`](crate::Command::MoveTickets) would succeed now, without changing
+    /// anything. Only this shard's checks are run. Returns `false` if the same change of seats has already been made.
     ///
     /// # Errors
     /// The rejection that the command would get.
@@ -85,8 +87,8 @@ impl Ledger {
             .map(|_| true)
     }
 
-    /// Checks a change of seats against the tickets and the new seats that are in this shard. A new seat may be listed for resale, in which
-    /// case its seller has to be refunded. Returns those refunds.
+    /// Checks a change of seats against the tickets and the new seats that are in this shard. A new seat may be listed
+    /// for resale, in which case its seller has to be refunded. Returns those refunds.
     ///
     /// # Errors
     /// The rejection that the command would get.
@@ -116,7 +118,8 @@ impl Ledger {
         }
     }
 
-    /// Checks that a paid order allows the requested change of seats. Returns `None` if the same change has already been made.
+    /// Checks that a paid order allows the requested change of seats. Returns `None` if the same change has already
+    /// been made.
     fn plan_move(&self, moved: &MoveTickets) -> Result<Option<(&Order, CheckedMove)>, Rejection> {
         let id = moved.order;
         let Some(order) = self.orders.get(&id) else {
@@ -136,7 +139,8 @@ impl Ledger {
         Ok(Some((order, self.check_move(order, moved, from)?)))
     }
 
-    /// Looks up the tickets that are about to move to other seats, with their holders. The result has the same sequence as `moved.tickets`.
+    /// Looks up the tickets that are about to move to other seats, with their holders. The result has the same sequence
+    /// as `moved.tickets`.
     fn moved_tickets(&mut self, moved: &MoveTickets) -> Result<Vec<HeldTicket>, Rejection> {
         let others = self.ask_for_tickets(&moved.tickets, TicketChange::Move)?;
         let find = |id: &TicketId| {
@@ -165,9 +169,9 @@ impl Ledger {
         self.ask(steps.filter(|(shard, _)| *shard != here))
     }
 
-    /// Checks in a dry run that a change of seats can be recorded. If new seats are listed for resale, the dry run also checks that their
-    /// sellers can be refunded. Both checks use the same copy of the ledger, because the order that changes seats can itself be one of the
-    /// sellers.
+    /// Checks in a dry run that a change of seats can be recorded. If new seats are listed for resale, the dry run also
+    /// checks that their sellers can be refunded. Both checks use the same copy of the ledger, because the order that
+    /// changes seats can itself be one of the sellers.
     fn rehearse_move(
         &self,
         moved: &MoveTickets,
@@ -239,8 +243,8 @@ impl Ledger {
         })
     }
 
-    /// The price that an order would have after a move if the moved tickets are charged the price of their new seats. `None` if the order
-    /// does not have these tickets, or if their types are not sold in the new sections.
+    /// The price that an order would have after a move if the moved tickets are charged the price of their new seats.
+    /// `None` if the order does not have these tickets, or if their types are not sold in the new sections.
     pub fn price_after_move(&self, moved: &MoveTickets) -> Option<Money> {
         let order = self.orders.get(&moved.order)?;
         let plan = &self.events.get(&order.event)?.plan;
@@ -249,8 +253,8 @@ impl Ledger {
         Some(amount_after(order, &from, &prices))
     }
 
-    /// Carries out this shard's part of a change of seats: releases the old seats and sells the new seats. Returns all new legs of the
-    /// order, including the legs that other shards have prepared.
+    /// Carries out this shard's part of a change of seats: releases the old seats and sells the new seats. Returns all
+    /// new legs of the order, including the legs that other shards have prepared.
     pub(crate) fn exchange_seats(
         &mut self,
         holds: &[HoldLeg],
@@ -277,8 +281,8 @@ impl Ledger {
         holds.iter().map(sell).collect()
     }
 
-    /// After a change of seats, assigns each new ticket to the holder of the ticket that it replaces. Only this shard's tickets are
-    /// changed.
+    /// After a change of seats, assigns each new ticket to the holder of the ticket that it replaces. Only this shard's
+    /// tickets are changed.
     fn replace_tickets(&mut self, moved: &MoveTickets, holds: &[HoldLeg], before: &[HeldTicket]) {
         let new =
             moved.legs.iter().zip(holds).flat_map(|(leg, hold)| {
@@ -293,8 +297,8 @@ impl Ledger {
         }
     }
 
-    /// Records a change of seats in the order, and updates the order's invoices, payments and store credit. `held` are the legs with the
-    /// new seats.
+    /// Records a change of seats in the order, and updates the order's invoices, payments and store credit. `held` are
+    /// the legs with the new seats.
     fn book_move(
         &mut self,
         moved: &MoveTickets,
@@ -312,7 +316,8 @@ impl Ledger {
         });
         let first = order.place_count() as u8;
         let added: PlaceMask = (first..first + checked.from.len() as u8).collect();
-        // Earlier releases add the seats to the first invoice if the order's other tickets cost nothing, although it may exist.
+        // Earlier releases add the seats to the first invoice if the order's other tickets cost nothing, although it
+        // may exist.
         let is_invoiced = order.invoice_issued().exists() && self.version >= version::JOURNAL;
         self.begin_posting(id);
         self.correct_invoice(id, Some(freed), 0);
@@ -351,8 +356,8 @@ impl Ledger {
 }
 
 impl Order {
-    /// Records a move of tickets whose new seats were already added to the order. If the order's promo code applied to an old seat, it also
-    /// applies to the seat that replaces it.
+    /// Records a move of tickets whose new seats were already added to the order. If the order's promo code applied to
+    /// an old seat, it also applies to the seat that replaces it.
     fn add_move(&mut self, moved: Move) {
         if let Some(mut used) = self.voucher() {
             let covered = moved.pairs().filter(|(from, _)| used.places.contains(*from));
@@ -378,7 +383,8 @@ impl Order {
     }
 }
 
-/// The payment method with which the buyer pays the surcharge for a change of seats; empty if the box office collects no surcharge.
+/// The payment method with which the buyer pays the surcharge for a change of seats; empty if the box office collects
+/// no surcharge.
 fn method(moved: &MoveTickets) -> &str {
     match &moved.price {
         MovedPrice::Kept => "",

@@ -5,8 +5,9 @@
 pub struct Move {
     /// The places that the tickets had before the move. A place is the index of a seat in its order.
     pub from: Vec<u8>,
-    /// The place (index in the order) that the first moved ticket has after the move. The other moved tickets get the places that follow
-    /// it. Example: if `from` is `[0, 2]` and `to` is 4, the tickets move from place 0 to place 4, and from place 2 to place 5.
+    /// The place (index in the order) that the first moved ticket has after the move. The other moved tickets get the
+    /// places that follow it. Example: if `from` is `[0, 2]` and `to` is 4, the tickets move from place 0 to place 4,
+    /// and from place 2 to place 5.
     pub to: u8,
 }
 

@@ -1,4 +1,5 @@
-//! The sale of the new seats when tickets are moved to seats outside the order's home shard ([`Step::Sell`](crate::step::Step::Sell)).
+//! The sale of the new seats when tickets are moved to seats outside the order's home shard
+//! ([`Step::Sell`](crate::step::Step::Sell)).
 
 use crate::command::{HoldLeg, LegWant, Want};
 use crate::events::ALL_PERCENT;
@@ -10,8 +11,8 @@ use crate::state::Ledger;
 use crate::step::{Answer, Grant, HeldTicket};
 
 impl Ledger {
-    /// Prepares a change of seats in the shard that has the new seats. The new seats are pinned, so that no other buyer can take them.
-    /// Seats that the moved tickets already occupy are not pinned.
+    /// Prepares a change of seats in the shard that has the new seats. The new seats are pinned, so that no other buyer
+    /// can take them. Seats that the moved tickets already occupy are not pinned.
     pub(crate) fn prepare_sale(&mut self, hold: &HoldLeg, given_back: &[(LegKey, SeatMask)], now: Timestamp) -> Answer {
         self.check_new_leg(hold)?;
         self.seats
@@ -60,8 +61,8 @@ impl Ledger {
         seats.sell(hold.leg, now, &mut self.tickets, due)
     }
 
-    /// After a change of seats, assigns the new ticket `after` to the person who held the old ticket `before`. A pending offer to transfer
-    /// the old ticket is not copied.
+    /// After a change of seats, assigns the new ticket `after` to the person who held the old ticket `before`. A
+    /// pending offer to transfer the old ticket is not copied.
     pub(super) fn pass_to_holder(&mut self, before: &HeldTicket, after: TicketId) {
         if let Some((holder, home)) = before.holder.zip(before.home) {
             self.claim_home(before.event, Claimant::Person(holder), home);
@@ -74,8 +75,8 @@ impl Ledger {
     }
 }
 
-/// A copy of `hold` with a deadline 1 ms from now. This is enough because the caller pins the seats in the same command, which removes the
-/// deadline.
+/// A copy of `hold` with a deadline 1 ms from now. This is enough because the caller pins the seats in the same
+/// command, which removes the deadline.
 fn for_a_moment(hold: &HoldLeg, now: Timestamp) -> HoldLeg {
     HoldLeg {
         until: now.plus_ms(1),

@@ -1,5 +1,6 @@
-//! Changes of tickets that are in a different shard than their order. Each change is a step of a cross-shard transaction. The tickets are
-//! locked until the transaction is decided, so that a ticket cannot be transferred or used while it is being returned.
+//! Changes of tickets that are in a different shard than their order. Each change is a step of a cross-shard
+//! transaction. The tickets are locked until the transaction is decided, so that a ticket cannot be transferred or used
+//! while it is being returned.
 
 use crate::ids::{BuyerId, ShardId, TicketId, Timestamp};
 use crate::outcome::Rejection;
@@ -18,8 +19,8 @@ impl Ledger {
             .collect()
     }
 
-    /// The shard that checks and changes a ticket. If the ticket's id names an unknown shard, the result is this shard, because a message
-    /// to the unknown one would never be delivered.
+    /// The shard that checks and changes a ticket. If the ticket's id names an unknown shard, the result is this shard,
+    /// because a message to the unknown one would never be delivered.
     fn shard_of(&self, id: TicketId) -> ShardId {
         let mut sections = self.events().flat_map(|event| &event.plan.sections);
         let shard = id.shard();
@@ -30,7 +31,8 @@ impl Ledger {
         }
     }
 
-    /// Asks other shards to prepare `change` for the tickets in `ids` that they store. Returns the tickets that those shards will change.
+    /// Asks other shards to prepare `change` for the tickets in `ids` that they store. Returns the tickets that those
+    /// shards will change.
     pub(super) fn ask_for_tickets(
         &mut self,
         ids: &[TicketId],
@@ -93,8 +95,8 @@ impl Ledger {
         }
     }
 
-    /// Marks the ticket count of a transfer's recipient as changed, so that their purchase limit is updated. Transferred tickets count
-    /// towards that limit as soon as the transfer is prepared.
+    /// Marks the ticket count of a transfer's recipient as changed, so that their purchase limit is updated.
+    /// Transferred tickets count towards that limit as soon as the transfer is prepared.
     pub(crate) fn recount_recipient(&mut self, tickets: &[HeldTicket], change: TicketChange) {
         if let TicketChange::Accept { to } = change {
             self.quotas

@@ -1,7 +1,8 @@
 //! Resale listings. At any time, the seller has either a valid ticket or a refund.
 //!
-//! While a ticket is listed, its seat is for sale and the ticket stays valid. A new buyer buys the seat with an ordinary order. The log
-//! entry that commits that order also voids the seller's ticket and begins the seller's refund (`resale_refunds.rs`).
+//! While a ticket is listed, its seat is for sale and the ticket stays valid. A new buyer buys the seat with an
+//! ordinary order. The log entry that commits that order also voids the seller's ticket and begins the seller's refund
+//! (`resale_refunds.rs`).
 
 use super::ReturnTerms;
 use super::returns::Returned;
@@ -18,10 +19,11 @@ use crate::{Money, PlaceMask, version};
 const RETRY_MS: u64 = 10_000;
 
 impl Ledger {
-    /// Handles [`Command::ResellTicket`](crate::Command::ResellTicket): lists a ticket for resale, changes the end of its listing, or
-    /// removes the listing.
+    /// Handles [`Command::ResellTicket`](crate::Command::ResellTicket): lists a ticket for resale, changes the end of
+    /// its listing, or removes the listing.
     ///
-    /// A later end needs the checks of a new listing, because a listing that has ended stays while another order holds its seat.
+    /// A later end needs the checks of a new listing, because a listing that has ended stays while another order holds
+    /// its seat.
     pub(crate) fn resell_ticket(
         &mut self,
         id: TicketId,
@@ -79,13 +81,14 @@ impl Ledger {
         })
     }
 
-    /// Ends a ticket's resale listing, so that its seat is no longer for sale. Returns `false` if another order holds the seat.
+    /// Ends a ticket's resale listing, so that its seat is no longer for sale. Returns `false` if another order holds
+    /// the seat.
     fn take_off_sale(&mut self, ticket: &Ticket, now: Timestamp) -> bool {
         self.seats.take_off_sale(ticket, self.version, now, &mut self.due)
     }
 
-    /// The resale terms that would apply if this ticket were listed for resale until `until`. `None` if the ticket cannot be listed, is
-    /// already listed, or has a pending transfer.
+    /// The resale terms that would apply if this ticket were listed for resale until `until`. `None` if the ticket
+    /// cannot be listed, is already listed, or has a pending transfer.
     pub fn resale_terms(&self, id: TicketId, until: Timestamp) -> Option<ReturnTerms> {
         let own = self.tickets().ownership(id).at(self.clock.now);
         let (terms, _) = self
@@ -94,8 +97,8 @@ impl Ledger {
         (own.resale.is_none() && own.offer.is_none()).then_some(terms)
     }
 
-    /// The refund that the seller would get if the ticket `id` were resold. The ticket's order must be in this shard. `None` if the order
-    /// does not allow a resale.
+    /// The refund that the seller would get if the ticket `id` were resold. The ticket's order must be in this shard.
+    /// `None` if the order does not allow a resale.
     pub fn refund_if_resold(&self, order: OrderId, id: TicketId, terms: ReturnTerms) -> Option<Returned> {
         self.check_seller(order, id).ok()?;
         let order = self.orders.get(&order)?;
@@ -103,11 +106,11 @@ impl Ledger {
         Some(self.stated_refund(order, PlaceMask::of(order.place(leg, ordinal)), terms))
     }
 
-    /// Finds the first ticket among `ids` that cannot be withdrawn from resale, because another buyer is holding its seat. Returns `None`
-    /// if all of the tickets can be withdrawn.
+    /// Finds the first ticket among `ids` that cannot be withdrawn from resale, because another buyer is holding its
+    /// seat. Returns `None` if all of the tickets can be withdrawn.
     ///
-    /// General admission listings are interchangeable, so only a certain number of them can be withdrawn in each section. Tickets that come
-    /// earlier in `ids` use up that number first.
+    /// General admission listings are interchangeable, so only a certain number of them can be withdrawn in each
+    /// section. Tickets that come earlier in `ids` use up that number first.
     pub fn first_being_bought(&self, ids: &[TicketId]) -> Option<Ticket> {
         let tickets = ids.iter().filter_map(|id| self.tickets().get(*id));
         let on_sale: Vec<Ticket> = tickets.filter(|ticket| self.seats.is_on_sale(ticket)).collect();
@@ -139,8 +142,8 @@ impl Ledger {
         resold.map(|resold| resold.count as u8).sum()
     }
 
-    /// Checks that a ticket can be listed for resale. Conditions on the ticket's order are checked separately. Returns the resale terms and
-    /// the time at which the listing ends.
+    /// Checks that a ticket can be listed for resale. Conditions on the ticket's order are checked separately. Returns
+    /// the resale terms and the time at which the listing ends.
     fn check_listing(
         &self,
         ticket: &Ticket,
@@ -174,7 +177,8 @@ impl Ledger {
         }
     }
 
-    /// Checks that the seller's order, whose home is this shard, allows `ticket` to be listed for resale. Returns the ticket's price.
+    /// Checks that the seller's order, whose home is this shard, allows `ticket` to be listed for resale. Returns the
+    /// ticket's price.
     fn check_seller(&self, order: OrderId, ticket: TicketId) -> Result<Money, Rejection> {
         let order = self.orders.get(&order).ok_or(Rejection::TicketNotOfHolder)?;
         if self.bears_loss(order) {
@@ -185,8 +189,8 @@ impl Ledger {
         Ok(order.ticket_price(ticket).map_or(Money::ZERO, |seat| seat.price))
     }
 
-    /// Prepares [`Step::List`]: checks that a paid order allows one of its tickets to be listed for resale. Returns the ticket's price to
-    /// the shard that lists the ticket.
+    /// Prepares [`Step::List`]: checks that a paid order allows one of its tickets to be listed for resale. Returns the
+    /// ticket's price to the shard that lists the ticket.
     pub(crate) fn prepare_listing(&self, order: OrderId, ticket: TicketId) -> Answer {
         let price = self.check_seller(order, ticket)?;
         if self.order(order).is_some_and(Order::is_paid) {

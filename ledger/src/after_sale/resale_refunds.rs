@@ -1,7 +1,8 @@
-//! Refunds to the sellers of resale tickets. A seller is refunded in the same transaction that sells the seat to a new order.
+//! Refunds to the sellers of resale tickets. A seller is refunded in the same transaction that sells the seat to a new
+//! order.
 //!
-//! A sale cannot be undone half way, so the refunds are planned and checked in a dry run first. The new order, the seat and the seller's
-//! order can be in three different shards.
+//! A sale cannot be undone half way, so the refunds are planned and checked in a dry run first. The new order, the seat
+//! and the seller's order can be in three different shards.
 //!
 //! Each refund and kept fee takes one of the earlier order's limited payment numbers. The dry run tries a refund for
 //! each ticket, then one for each order and fee. If neither fits, the payment is cancelled or the move is refused. This
@@ -34,8 +35,9 @@ pub(crate) struct PlannedRefunds {
 pub(crate) struct CheckedRefunds(PlannedRefunds);
 
 impl PlannedRefunds {
-    /// Checks in a dry run that the sellers of resale tickets can be refunded. An order can have only a limited number of payments and
-    /// refunds. If one refund per ticket would exceed that limit, refunds with the same order and fee are combined.
+    /// Checks in a dry run that the sellers of resale tickets can be refunded. An order can have only a limited number
+    /// of payments and refunds. If one refund per ticket would exceed that limit, refunds with the same order and fee
+    /// are combined.
     ///
     /// # Errors
     /// `RefundsMax` if even the combined refunds exceed the limit.
@@ -53,8 +55,8 @@ impl PlannedRefunds {
 }
 
 impl Ledger {
-    /// Whether the seats of `leg`, which is in this shard, may include seats that are listed for resale. Selling the leg would then void
-    /// the tickets of the people who listed them.
+    /// Whether the seats of `leg`, which is in this shard, may include seats that are listed for resale. Selling the
+    /// leg would then void the tickets of the people who listed them.
     pub(crate) fn may_buy_listed(&self, leg: LegKey) -> bool {
         let leg = self
             .seats
@@ -75,8 +77,9 @@ impl Ledger {
         })
     }
 
-    /// Handles [`Message::LegListed`](crate::messages::Message::LegListed): notes that an order may contain seats that are listed for
-    /// resale. When the order is paid, its home shard then asks the shards of those seats which sellers have to be refunded.
+    /// Handles [`Message::LegListed`](crate::messages::Message::LegListed): notes that an order may contain seats that
+    /// are listed for resale. When the order is paid, its home shard then asks the shards of those seats which sellers
+    /// have to be refunded.
     pub(crate) fn leg_listed(&mut self, leg: LegKey) {
         if let Some(order) = self.orders.get_mut(&leg.order) {
             order.set_listed_seats(!planted!(ResoldInBothShards));
@@ -105,8 +108,8 @@ impl Ledger {
         Ok(self.ask(steps)?.into_iter().flat_map(|grant| grant.refunds).collect())
     }
 
-    /// Prepares [`Step::BuyListed`] for an order that is being paid. Finds the seats in the order's `leg` that are listed for resale, and
-    /// returns the refunds that their sellers will get.
+    /// Prepares [`Step::BuyListed`] for an order that is being paid. Finds the seats in the order's `leg` that are
+    /// listed for resale, and returns the refunds that their sellers will get.
     pub(crate) fn prepare_listed_purchase(&self, leg: LegKey) -> Answer {
         let leg = self.seats.leg(leg).ok_or(Rejection::LegUnknown)?;
         let refunds = self.plan_refunds_for(
@@ -122,19 +125,20 @@ impl Ledger {
         })
     }
 
-    /// Carries out [`Step::BuyListed`], in which an order buys seats that are listed for resale. Voids the sellers' tickets, and removes
-    /// the claim that the order's `leg` had on their listings. A later message marks the leg's seats as sold.
+    /// Carries out [`Step::BuyListed`], in which an order buys seats that are listed for resale. Voids the sellers'
+    /// tickets, and removes the claim that the order's `leg` had on their listings. A later message marks the leg's
+    /// seats as sold.
     pub(crate) fn complete_listed_purchase(&mut self, leg: LegKey, grant: &Grant, now: Timestamp) {
         self.seats.take_claims([leg]);
         self.void_resold(&grant.refunds, now);
     }
 
-    /// Plans the refunds that are due if `seats` are sold. Each of this shard's tickets that is listed for resale on one of these seats
-    /// would become void, and its seller gets one refund.
+    /// Plans the refunds that are due if `seats` are sold. Each of this shard's tickets that is listed for resale on
+    /// one of these seats would become void, and its seller gets one refund.
     ///
-    /// Tickets on the seats in `given_back` get no resale refund, because the same command voids them anyway. `pins` determines whether
-    /// general admission places whose payment is in progress count as sold. `pins` is ignored unless the event is spread over several
-    /// shards.
+    /// Tickets on the seats in `given_back` get no resale refund, because the same command voids them anyway. `pins`
+    /// determines whether general admission places whose payment is in progress count as sold. `pins` is ignored unless
+    /// the event is spread over several shards.
     ///
     /// # Errors
     /// A listed seat cannot be sold, because its ticket has been used in the meantime.
@@ -148,8 +152,8 @@ impl Ledger {
         self.plan_refunds_for(None, event, seats, pins, given_back)
     }
 
-    /// Plans the refunds to resellers that selling `seats` would cause, like [`Self::plan_resale_refunds`]. It also covers the general
-    /// admission listings that are reserved for the buying order `holder`.
+    /// Plans the refunds to resellers that selling `seats` would cause, like [`Self::plan_resale_refunds`]. It also
+    /// covers the general admission listings that are reserved for the buying order `holder`.
     fn plan_refunds_for(
         &self,
         holder: Option<OrderId>,
@@ -208,8 +212,8 @@ impl Ledger {
         }
     }
 
-    /// Prepares the refunds to the sellers of resale tickets. If a seller's order is in another shard, that shard is asked to prepare the
-    /// refund. Returns all refunds, divided into those of this shard and those of other shards.
+    /// Prepares the refunds to the sellers of resale tickets. If a seller's order is in another shard, that shard is
+    /// asked to prepare the refund. Returns all refunds, divided into those of this shard and those of other shards.
     pub(crate) fn ask_sellers(&mut self, refunds: Vec<ResaleRefund>) -> Result<PlannedRefunds, Rejection> {
         let planned = self.sort_refunds(refunds)?;
         let others = planned.others.iter().map(|it| (it.order.home(), it.clone()));
@@ -229,8 +233,8 @@ impl Ledger {
         Ok(PlannedRefunds { own, others })
     }
 
-    /// Prepares [`Step::Refund`]: checks in a dry run that the sellers of resale tickets can be refunded. Their orders stay locked until
-    /// the transaction is decided, so the real refunds cannot fail.
+    /// Prepares [`Step::Refund`]: checks in a dry run that the sellers of resale tickets can be refunded. Their orders
+    /// stay locked until the transaction is decided, so the real refunds cannot fail.
     pub(crate) fn prepare_refunds(&self, refunds: &[ResaleRefund], now: Timestamp) -> Answer {
         let CheckedRefunds(checked) = self.sort_refunds(refunds.to_vec())?.dry_run(self, now)?;
         Ok(Grant {
@@ -270,7 +274,8 @@ impl Ledger {
     }
 }
 
-/// Merges refunds to sellers of resale tickets into one refund if they belong to the same order and have the same resale fee.
+/// Merges refunds to sellers of resale tickets into one refund if they belong to the same order and have the same
+/// resale fee.
 fn combined(refunds: Vec<ResaleRefund>) -> Vec<ResaleRefund> {
     let mut all: Vec<ResaleRefund> = Vec::new();
     for refund in refunds {

@@ -28,8 +28,8 @@ fn places_left(order: &Order, tickets: &[TicketId]) -> Result<PlaceMask, Rejecti
 }
 
 impl Ledger {
-    /// Handles [`Command::ReturnTickets`](crate::Command::ReturnTickets): takes tickets back under the event's return terms, for
-    /// money or credit.
+    /// Handles [`Command::ReturnTickets`](crate::Command::ReturnTickets): takes tickets back under the event's return
+    /// terms, for money or credit.
     pub(crate) fn return_tickets(
         &mut self,
         id: OrderId,
@@ -67,8 +67,8 @@ impl Ledger {
         Ok(acceptance)
     }
 
-    /// Checks a return of tickets of a paid order for which the buyer expects the refund `expected`. Returns its terms, or `None` if
-    /// all of the tickets were returned before.
+    /// Checks a return of tickets of a paid order for which the buyer expects the refund `expected`. Returns its terms,
+    /// or `None` if all of the tickets were returned before.
     ///
     /// # Errors
     /// The rejection of [`Command::ReturnTickets`](crate::Command::ReturnTickets), except for `RefundsMax`.
@@ -93,8 +93,8 @@ impl Ledger {
             return Err(Rejection::TicketUsed);
         }
         let due = self.stated_refund(order, places, terms);
-        // The refund shown for each ticket deducts all that was refunded in advance, so several tickets together bring more than
-        // their sum.
+        // The refund shown for each ticket deducts all that was refunded in advance, so several tickets together bring
+        // more than their sum.
         let has_advance = self.version >= version::JOURNAL && self.refunded_in_advance(order).is_positive();
         let is_more = has_advance && due.money > expected.money && due.credit == expected.credit;
         if due != expected && !is_more {
@@ -104,8 +104,8 @@ impl Ledger {
         Ok(Some(terms))
     }
 
-    /// The refund that the buyer would get for returning these tickets of a paid order under the event's return terms. `None` if the
-    /// tickets cannot be returned now.
+    /// The refund that the buyer would get for returning these tickets of a paid order under the event's return terms.
+    /// `None` if the tickets cannot be returned now.
     pub fn refund_by_rules(&self, id: OrderId, tickets: &[TicketId]) -> Option<Returned> {
         let order = self.orders.get(&id)?;
         let terms = self.return_terms(order, self.clock.now).ok()?;
@@ -122,7 +122,8 @@ impl Ledger {
         let has_ended = is_late || is_cancelled;
         let terms = self.terms_of_purchase(order);
         let terms = terms.filter(|_| !has_ended && !self.bears_loss(order));
-        // Only the buyer's own payment becomes credit. If the box office has taken or returned a part, it decides about the rest.
+        // Only the buyer's own payment becomes credit. If the box office has taken or returned a part, it decides about
+        // the rest.
         let is_covered = || self.payments.kept(order.payment_key()) >= order.amount();
         let terms = terms.filter(|terms| !terms.as_credit || is_covered());
         let terms = terms.ok_or(Rejection::ReturnsEnded)?;
@@ -130,11 +131,12 @@ impl Ledger {
         Ok(terms)
     }
 
-    /// Computes the refund for returning the tickets at `places` under the given return terms. For example, with a fee of 10 %, a €50
-    /// ticket is refunded with €45, as money or as credit.
+    /// Computes the refund for returning the tickets at `places` under the given return terms. For example, with a fee
+    /// of 10 %, a €50 ticket is refunded with €45, as money or as credit.
     ///
-    /// The buyer may already have received a partial refund while keeping the tickets. From cluster version 5 on, that amount is deducted
-    /// from a refund in money. If the buyer in the example has already received €20, the refund is €25.
+    /// The buyer may already have received a partial refund while keeping the tickets. From cluster version 5 on, that
+    /// amount is deducted from a refund in money. If the buyer in the example has already received €20, the refund is
+    /// €25.
     pub(super) fn stated_refund(&self, order: &Order, places: PlaceMask, terms: ReturnTerms) -> Returned {
         let prices = order.prices_of(places).map(|seat| seat.price);
         let rest = prices.map(|price| price - kept_part(price, terms.kept_share));

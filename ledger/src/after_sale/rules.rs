@@ -8,23 +8,24 @@ use crate::payments::WHOLE;
 pub struct AfterSale {
     /// Whether tickets are personal, so that holders cannot transfer them.
     pub is_personal: bool,
-    /// The deadline for transferring, returning and reselling tickets. 0 means no deadline: these actions are possible until the ticket is
-    /// scanned.
+    /// The deadline for transferring, returning and reselling tickets. 0 means no deadline: these actions are possible
+    /// until the ticket is scanned.
     pub ends_at: Timestamp,
     /// The terms of self-service returns; `None` if only the organizer can refund tickets.
     pub returns: Option<ReturnTerms>,
-    /// The terms of resale; `None` if buyers cannot resell tickets. If the event's seats are in several shards, resale requires cluster
-    /// version 5.
+    /// The terms of resale; `None` if buyers cannot resell tickets. If the event's seats are in several shards, resale
+    /// requires cluster version 5.
     pub resale: Option<ReturnTerms>,
-    /// The jurisdiction whose laws on transfers and resale the organizer has chosen to follow. The ledger only stores it.
+    /// The jurisdiction whose laws on transfers and resale the organizer has chosen to follow. The ledger only stores
+    /// it.
     pub law: Option<Law>,
 }
 
 /// Terms of a self-service return, or of a resale.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ReturnTerms {
-    /// The percentage of a ticket's price that the organizer keeps when the ticket is returned or resold, in hundredths of a percent: 1,000
-    /// means 10 %.
+    /// The percentage of a ticket's price that the organizer keeps when the ticket is returned or resold, in hundredths
+    /// of a percent: 1,000 means 10 %.
     pub kept_share: u16,
     /// Whether the price less the fee becomes store credit instead of a refund. Not allowed for resale.
     pub as_credit: bool,
@@ -40,8 +41,8 @@ pub struct EarlierTerms {
 }
 
 impl EarlierTerms {
-    /// Adjusts an event's former return terms after an operator has set the clock back. If their end (`until`) is now in the future, it is
-    /// moved to the present. The former terms would otherwise apply to new orders.
+    /// Adjusts an event's former return terms after an operator has set the clock back. If their end (`until`) is now
+    /// in the future, it is moved to the present. The former terms would otherwise apply to new orders.
     pub(crate) fn rewind(&mut self, rewind: Rewind) {
         self.until = self.until.min(rewind.to);
     }

@@ -13,7 +13,8 @@ use crate::state::Ledger;
 use crate::step::{HeldTicket, TicketChange};
 
 impl Ledger {
-    /// Handles [`Command::OfferTicket`](crate::Command::OfferTicket): offers a ticket to another person, or withdraws the offer.
+    /// Handles [`Command::OfferTicket`](crate::Command::OfferTicket): offers a ticket to another person, or withdraws
+    /// the offer.
     pub(crate) fn offer_ticket(
         &mut self,
         id: TicketId,
@@ -58,15 +59,16 @@ impl Ledger {
         })
     }
 
-    /// Handles [`Command::AcceptTicket`](crate::Command::AcceptTicket): completes the transfer of one ticket, and returns its new
-    /// revision.
+    /// Handles [`Command::AcceptTicket`](crate::Command::AcceptTicket): completes the transfer of one ticket, and
+    /// returns its new revision.
     pub(crate) fn accept_ticket(&mut self, id: TicketId, buyer: BuyerId) -> Outcome {
         self.accept_tickets(&[id], buyer)?;
         let revision = self.tickets.revision(id);
         Ok(Acceptance::TicketRenewed { revision })
     }
 
-    /// Handles [`Command::AcceptTickets`](crate::Command::AcceptTickets): completes the transfer of several tickets, all or none.
+    /// Handles [`Command::AcceptTickets`](crate::Command::AcceptTickets): completes the transfer of several tickets,
+    /// all or none.
     pub(crate) fn accept_tickets(&mut self, ids: &[TicketId], buyer: BuyerId) -> Outcome {
         if ids.len() > usize::from(SEATS_PER_ORDER_MAX) {
             return Err(Rejection::Malformed);
@@ -77,7 +79,8 @@ impl Ledger {
         let own = self
             .tickets_to_accept(&self.own_tickets(ids), buyer)
             .map_err(|why| match why {
-                // The tickets in other shards are already counted, but are refused too, so they are added to what is left.
+                // The tickets in other shards are already counted, but are refused too, so they are added to what is
+                // left.
                 Rejection::BuyerSeatsMax { left } => {
                     let others = others.iter().filter(|ticket| ticket.buyer != buyer).count();
                     Rejection::BuyerSeatsMax {
@@ -93,8 +96,8 @@ impl Ledger {
         Ok(Acceptance::Acknowledged)
     }
 
-    /// The tickets that `buyer` would receive by accepting the transfer of the tickets `ids`. Tickets that the buyer already holds are left
-    /// out.
+    /// The tickets that `buyer` would receive by accepting the transfer of the tickets `ids`. Tickets that the buyer
+    /// already holds are left out.
     ///
     /// # Errors
     /// The rejection that [`Command::AcceptTickets`](crate::Command::AcceptTickets) would get.
@@ -120,8 +123,8 @@ impl Ledger {
         Ok(tickets)
     }
 
-    /// Handles [`Command::GiveTickets`](crate::Command::GiveTickets): the box office reassigns tickets to another person. The event's
-    /// transfer rules and purchase limits do not apply to the box office.
+    /// Handles [`Command::GiveTickets`](crate::Command::GiveTickets): the box office reassigns tickets to another
+    /// person. The event's transfer rules and purchase limits do not apply to the box office.
     pub(crate) fn give_tickets(&mut self, ids: &[TicketId], from: BuyerId, to: BuyerId) -> Outcome {
         let own = self.tickets_to_give(&self.own_tickets(ids), from, to)?;
         self.ask_for_tickets(ids, TicketChange::Give { from, to })?;
@@ -186,7 +189,8 @@ impl Ledger {
         revision
     }
 
-    /// Checks that a ticket can be transferred now. Returns the end of the event's transfer period, or 0 if it has none.
+    /// Checks that a ticket can be transferred now. Returns the end of the event's transfer period, or 0 if it has
+    /// none.
     fn check_transfer(&self, ticket: &Ticket, now: Timestamp) -> Result<Timestamp, Rejection> {
         let event = self.events.get(&ticket.section.event);
         let rules = event.ok_or(Rejection::EventUnknown)?.plan.rules.after_sale;
@@ -203,8 +207,9 @@ impl Ledger {
         }
     }
 
-    /// Checks that a ticket transfer keeps the recipient `buyer` within the purchase limit, when the `tickets` are stored in other shards.
-    /// The buyer's ticket count already includes these tickets, because the other shards reported them when they prepared the transfer.
+    /// Checks that a ticket transfer keeps the recipient `buyer` within the purchase limit, when the `tickets` are
+    /// stored in other shards. The buyer's ticket count already includes these tickets, because the other shards
+    /// reported them when they prepared the transfer.
     fn check_accepted_elsewhere(&self, tickets: &[HeldTicket], buyer: BuyerId) -> Result<(), Rejection> {
         let new = || tickets.iter().filter(|ticket| ticket.buyer != buyer);
         for event in new().map(|ticket| ticket.event) {
@@ -227,8 +232,8 @@ impl Ledger {
         Ok(())
     }
 
-    /// Checks that `buyer` stays within the purchase limit after receiving `ticket`. `others` are the tickets that the buyer receives
-    /// earlier in the same command.
+    /// Checks that `buyer` stays within the purchase limit after receiving `ticket`. `others` are the tickets that the
+    /// buyer receives earlier in the same command.
     fn check_recipient_limit(&self, ticket: &Ticket, buyer: BuyerId, others: &[Ticket]) -> Result<(), Rejection> {
         if self.is_extra(ticket.section) {
             return Ok(());

@@ -1,5 +1,5 @@
-//! Removal of an archived event's data from a shard, in one log entry. The work depends on the size of the event, not on the size of the
-//! shard.
+//! Removal of an archived event's data from a shard, in one log entry. The work depends on the size of the event, not
+//! on the size of the shard.
 
 use super::mark::{ArchiveMark, MarkState};
 use crate::ids::EventId;
@@ -7,8 +7,8 @@ use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Handles [`Command::DropEvent`](crate::Command::DropEvent): removes an archived event's data from the shard. The event must be sealed
-    /// (frozen for archiving) by the archiving attempt with the number `seal`.
+    /// Handles [`Command::DropEvent`](crate::Command::DropEvent): removes an archived event's data from the shard. The
+    /// event must be sealed (frozen for archiving) by the archiving attempt with the number `seal`.
     pub(crate) fn drop_event(&mut self, event: EventId, seal: u64) -> Outcome {
         let mark = self.checked_mark(event)?.filter(|mark| mark.seal == seal);
         match mark.map(|mark| mark.state) {

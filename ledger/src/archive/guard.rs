@@ -1,5 +1,5 @@
-//! Checks that protect archived data. An event must not change while it is sealed (frozen) for archiving. Also, the payment of an archived
-//! order must not be refunded automatically, as the payment of an unknown order would be.
+//! Checks that protect archived data. An event must not change while it is sealed (frozen) for archiving. Also, the
+//! payment of an archived order must not be refunded automatically, as the payment of an unknown order would be.
 
 use probes::planted;
 
@@ -25,8 +25,8 @@ impl Ledger {
         }
     }
 
-    /// Whether the command installs or updates an event's plan with a version that is not newer than the installed one. Such a command
-    /// changes nothing.
+    /// Whether the command installs or updates an event's plan with a version that is not newer than the installed one.
+    /// Such a command changes nothing.
     fn repeats_plan(&self, command: &Command) -> bool {
         let (event, version) = match command {
             Command::InstallEvent(plan) => (plan.event, plan.version),
@@ -37,11 +37,11 @@ impl Ledger {
         known.is_some_and(|known| version <= known.plan.version)
     }
 
-    /// Cancels the archiving of an event when another shard sends a message about that event. The event is sealed (frozen) during
-    /// archiving, but messages between shards cannot be refused, so the event has to be unsealed.
+    /// Cancels the archiving of an event when another shard sends a message about that event. The event is sealed
+    /// (frozen) during archiving, but messages between shards cannot be refused, so the event has to be unsealed.
     ///
-    /// No such message can arrive once all shards have sealed the event. A shard seals an event only after all messages that it has sent
-    /// about the event were acknowledged.
+    /// No such message can arrive once all shards have sealed the event. A shard seals an event only after all messages
+    /// that it has sent about the event were acknowledged.
     pub(crate) fn break_seal(&mut self, message: &Message) {
         if self.archive.sealed().is_empty() {
             return;
@@ -58,12 +58,12 @@ impl Ledger {
         }
     }
 
-    /// Checks that an unknown order is not in the archive, before its payment is cancelled or refunded automatically. The payment of an
-    /// archived order is valid and must be kept.
+    /// Checks that an unknown order is not in the archive, before its payment is cancelled or refunded automatically.
+    /// The payment of an archived order is valid and must be kept.
     ///
-    /// The sender of the command searches the archive for the order beforehand. `drops` is the number of events that this shard had
-    /// archived before that search ([`Ledger::drops`]), or 0 if there was no search. The check fails if the order is unknown and the number
-    /// has changed, because the search may then have missed the order.
+    /// The sender of the command searches the archive for the order beforehand. `drops` is the number of events that
+    /// this shard had archived before that search ([`Ledger::drops`]), or 0 if there was no search. The check fails if
+    /// the order is unknown and the number has changed, because the search may then have missed the order.
     pub(crate) fn check_not_archived(&self, order: OrderId, drops: u64) -> Result<(), Rejection> {
         let is_known = self.event_of_any_order(order).is_some();
         if is_known || drops == self.archive.drops || planted!(ArchivedOrderRefunded) {

@@ -9,11 +9,12 @@ pub struct ArchiveMark {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum MarkState {
-    /// The attempt to archive the event is over, and the event can change again: the attempt was given up, a message from another shard has
-    /// ended it, or the event was restored.
+    /// The attempt to archive the event is over, and the event can change again: the attempt was given up, a message
+    /// from another shard has ended it, or the event was restored.
     Open,
     /// The event is sealed: commands that would change it are refused.
     Sealed,
-    /// The event has been archived, and its data has been removed from the shard. The shard keeps only the event's `ArchiveMark`.
+    /// The event has been archived, and its data has been removed from the shard. The shard keeps only the event's
+    /// `ArchiveMark`.
     Dropped,
 }

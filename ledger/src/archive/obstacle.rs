@@ -1,7 +1,7 @@
 //! Unfinished work that prevents an event from being sealed (frozen for archiving).
 //!
-//! Scheduled waiting room steps, stock reports and expiries of resale listings do not prevent sealing. They are postponed while the event
-//! is sealed.
+//! Scheduled waiting room steps, stock reports and expiries of resale listings do not prevent sealing. They are
+//! postponed while the event is sealed.
 
 use super::subject::Subject;
 use crate::events::Sale;
@@ -12,7 +12,8 @@ use crate::state::Ledger;
 use crate::orders::{Order, OrderState};
 use crate::payments::AttemptKey;
 
-/// The reason why an event cannot be sealed (frozen for archiving). It is displayed as part of a sentence that organizers read.
+/// The reason why an event cannot be sealed (frozen for archiving). It is displayed as part of a sentence that
+/// organizers read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
 pub enum Obstacle {
     #[error("seats are still reserved")]
@@ -32,8 +33,8 @@ pub enum Obstacle {
 }
 
 impl Ledger {
-    /// The first reason why [`Command::SealEvent`](crate::Command::SealEvent) would be refused for this event; `None` if there is no
-    /// reason. Iterates over the event's orders.
+    /// The first reason why [`Command::SealEvent`](crate::Command::SealEvent) would be refused for this event; `None`
+    /// if there is no reason. Iterates over the event's orders.
     ///
     /// Set `ignores_mail` if the cluster sends no emails. Unsent emails then do not prevent sealing.
     pub fn seal_obstacle(&self, event: EventId, ignores_mail: bool) -> Option<Obstacle> {
@@ -72,11 +73,11 @@ impl Ledger {
         orders.chain(payments).chain(others.into_iter().flatten()).min()
     }
 
-    /// Whether a pending message or transaction step may affect `event`, in which case the event cannot be archived yet. `subject` is the
-    /// event, order, leg or ticket that the message or step is about.
+    /// Whether a pending message or transaction step may affect `event`, in which case the event cannot be archived
+    /// yet. `subject` is the event, order, leg or ticket that the message or step is about.
     ///
-    /// If this shard does not know the subject, the result is `is_spread`, which says whether `event` has sections in several shards.
-    /// Another shard may then have the subject as a part of `event`.
+    /// If this shard does not know the subject, the result is `is_spread`, which says whether `event` has sections in
+    /// several shards. Another shard may then have the subject as a part of `event`.
     fn may_concern(&self, subject: Subject, event: EventId, is_spread: bool) -> bool {
         let known = self.event_of(subject).or_else(|| match subject {
             Subject::Leg(leg) => self.event_of_any_order(leg.order),

@@ -1,5 +1,5 @@
-//! Dry run of a command on a copy of an archived event. Repeated and rejected commands change nothing, so they can be answered without
-//! restoring the event from the archive.
+//! Dry run of a command on a copy of an archived event. Repeated and rejected commands change nothing, so they can be
+//! answered without restoring the event from the archive.
 
 use super::subject::Subject;
 use crate::command::{Command, RefundScope};
@@ -8,21 +8,23 @@ use crate::outcome::{Outcome, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Lets an archived event's data decide by the rules of cluster version `version`, as it would after its return to a shard of that
-    /// version. Like that return, this migrates nothing. `self` must be empty, or have been built from [`Ledger::event_parts`].
+    /// Lets an archived event's data decide by the rules of cluster version `version`, as it would after its return to
+    /// a shard of that version. Like that return, this migrates nothing. `self` must be empty, or have been built from
+    /// [`Ledger::event_parts`].
     #[must_use]
     pub fn slice_at_version(mut self, version: u16) -> Self {
         self.version = self.version.max(version);
         self
     }
 
-    /// Runs a command on a copy of an archived event's data, to answer it without restoring the event. `self` must have been built from
-    /// [`Ledger::event_parts`].
+    /// Runs a command on a copy of an archived event's data, to answer it without restoring the event. `self` must have
+    /// been built from [`Ledger::event_parts`].
     ///
-    /// Returns the outcome if the command changes nothing. Returns `None` if the command would change something, or if it needs data that
-    /// is not archived with the event.
+    /// Returns the outcome if the command changes nothing. Returns `None` if the command would change something, or if
+    /// it needs data that is not archived with the event.
     ///
-    /// For a report of the payment provider, only the order is copied. For any other command, all of the event's data is copied.
+    /// For a report of the payment provider, only the order is copied. For any other command, all of the event's data
+    /// is copied.
     pub fn rehearse(&self, now: Timestamp, command: &Command) -> Option<Outcome> {
         let subjects = Subject::of_command(command);
         let is_here = |subject: &Subject| {
@@ -65,8 +67,8 @@ fn needs_shard(command: &Command) -> bool {
     }
 }
 
-/// The order that a command is about, if the command reports on a payment, a refund or a dispute; `None` for other commands. To decide such
-/// a command, the ledger needs only that order with its payments and disputes.
+/// The order that a command is about, if the command reports on a payment, a refund or a dispute; `None` for other
+/// commands. To decide such a command, the ledger needs only that order with its payments and disputes.
 fn reported_order(command: &Command) -> Option<OrderId> {
     match command {
         Command::RecordPayment { order, .. }

@@ -1,5 +1,5 @@
-//! Restoring an archived event into a shard. The event's data arrives in pieces, which are buffered. When the last piece arrives, the shard
-//! takes over all of the data or none of it.
+//! Restoring an archived event into a shard. The event's data arrives in pieces, which are buffered. When the last
+//! piece arrives, the shard takes over all of the data or none of it.
 
 use super::mark::MarkState;
 use crate::ids::EventId;
@@ -8,8 +8,8 @@ use crate::part::{Part, RestoreEvent};
 use crate::state::{Ledger, SliceCheck};
 
 impl Ledger {
-    /// Handles [`Command::RestoreEvent`](crate::Command::RestoreEvent): stages one piece of an archived event, and restores the
-    /// event with the last piece.
+    /// Handles [`Command::RestoreEvent`](crate::Command::RestoreEvent): stages one piece of an archived event, and
+    /// restores the event with the last piece.
     pub(crate) fn restore_piece(&mut self, piece: &RestoreEvent) -> Outcome {
         let (event, number, count) = (piece.event, piece.number as usize, piece.count);
         let mark = self.checked_mark(event)?;
@@ -82,8 +82,8 @@ impl Ledger {
         Ok(())
     }
 
-    /// Whether the archived event data in `slice` can have come from this shard. The data must have this shard's id. Its cluster version
-    /// and its latest hold generation must not be higher than those of this shard.
+    /// Whether the archived event data in `slice` can have come from this shard. The data must have this shard's id.
+    /// Its cluster version and its latest hold generation must not be higher than those of this shard.
     fn is_origin_of(&self, slice: &Self) -> bool {
         let (own, other) = (self.seats.marks(), slice.seats.marks());
         self.shard == slice.shard
@@ -92,8 +92,8 @@ impl Ledger {
             && self.tickets.old_codes.generation == slice.tickets.old_codes.generation
     }
 
-    /// Whether an order, leg or ticket in a part of an archived event has an id that this shard already uses. Ids do not collide in
-    /// normal operation, so `true` indicates a bug in the code that has chosen an id.
+    /// Whether an order, leg or ticket in a part of an archived event has an id that this shard already uses. Ids do
+    /// not collide in normal operation, so `true` indicates a bug in the code that has chosen an id.
     fn overlaps(&self, part: &Part) -> bool {
         let is_taken = |id| self.event_of_any_order(id).is_some() || self.payments.has_any(id);
         match part {

@@ -1,5 +1,5 @@
-//! Sealing (freezing an event for archiving) and unsealing. The deadlines of a sealed event are removed from the shard's deadline index,
-//! and are put back when the event is unsealed or restored.
+//! Sealing (freezing an event for archiving) and unsealing. The deadlines of a sealed event are removed from the
+//! shard's deadline index, and are put back when the event is unsealed or restored.
 
 use super::mark::{ArchiveMark, MarkState};
 use crate::due::Due;
@@ -14,8 +14,8 @@ impl Ledger {
         self.archive.mark(event)
     }
 
-    /// The archiving progress of each event that this shard has ever tried to archive, sorted by event. Entries are never removed, so the
-    /// list only grows.
+    /// The archiving progress of each event that this shard has ever tried to archive, sorted by event. Entries are
+    /// never removed, so the list only grows.
     pub fn archive_marks(&self) -> impl Iterator<Item = (EventId, ArchiveMark)> + '_ {
         self.archive.marks()
     }
@@ -31,8 +31,8 @@ impl Ledger {
         self.archive.drops
     }
 
-    /// The progress of archiving an event in this shard; `None` if archiving was never attempted. Fails with `VersionOld` if the cluster
-    /// version does not support archiving yet.
+    /// The progress of archiving an event in this shard; `None` if archiving was never attempted. Fails with
+    /// `VersionOld` if the cluster version does not support archiving yet.
     pub(super) fn checked_mark(&self, event: EventId) -> Result<Option<ArchiveMark>, Rejection> {
         if self.version >= version::ARCHIVE {
             Ok(self.archive.mark(event))
@@ -41,7 +41,8 @@ impl Ledger {
         }
     }
 
-    /// Handles [`Command::SealEvent`](crate::Command::SealEvent): freezes an event without unfinished work, so that it can be archived.
+    /// Handles [`Command::SealEvent`](crate::Command::SealEvent): freezes an event without unfinished work, so that it
+    /// can be archived.
     pub(crate) fn seal_event(&mut self, event: EventId, seal: u64, ignores_mail: bool) -> Outcome {
         let state = MarkState::Sealed;
         let sealed = ArchiveMark { seal, state };
@@ -63,7 +64,8 @@ impl Ledger {
         Ok(Acceptance::EventSealed)
     }
 
-    /// Handles [`Command::UnsealEvent`](crate::Command::UnsealEvent): ends an attempt to archive an event, so that it can change again.
+    /// Handles [`Command::UnsealEvent`](crate::Command::UnsealEvent): ends an attempt to archive an event, so that it
+    /// can change again.
     pub(crate) fn unseal_event(&mut self, event: EventId, seal: u64) -> Outcome {
         let mark = self.checked_mark(event)?;
         if mark.is_some_and(|mark| seal < mark.seal || mark.state == MarkState::Dropped) {
@@ -73,7 +75,8 @@ impl Ledger {
         Ok(Acceptance::EventUnsealed)
     }
 
-    /// Ends the attempt to archive an event. The event can change again, and its suspended deadlines are scheduled again.
+    /// Ends the attempt to archive an event. The event can change again, and its suspended deadlines are scheduled
+    /// again.
     pub(super) fn open_event(&mut self, event: EventId, seal: u64) {
         if self.archive.is_sealed(event) {
             for (at, due) in self.deadlines_of(event) {
@@ -90,8 +93,8 @@ impl Ledger {
         }
     }
 
-    /// The deadlines of an event that are suspended while the event is sealed (frozen for archiving). They are the next step of its waiting
-    /// room, its next report of remaining tickets, and the ends of its resale listings.
+    /// The deadlines of an event that are suspended while the event is sealed (frozen for archiving). They are the next
+    /// step of its waiting room, its next report of remaining tickets, and the ends of its resale listings.
     pub(crate) fn deadlines_of(&self, event: EventId) -> Vec<(Timestamp, Due)> {
         let room = self.events.get(&event).and_then(|it| it.waiting_room_due);
         let room = room.map(|at| (at, Due::WaitingRoom(event)));

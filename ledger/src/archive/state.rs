@@ -11,8 +11,8 @@ pub(crate) struct Archive {
     marks: BTreeMap<EventId, ArchiveMark>,
     /// The events that are frozen for archiving: those whose state is [`MarkState::Sealed`].
     sealed: BTreeSet<EventId>,
-    /// For each archived event that is being restored, the pieces of its data that the shard has received so far. The pieces are in
-    /// sequence and have no gaps.
+    /// For each archived event that is being restored, the pieces of its data that the shard has received so far. The
+    /// pieces are in sequence and have no gaps.
     pub(crate) staged: BTreeMap<EventId, Vec<RestoreEvent>>,
     /// How often the shard has removed an event that was archived.
     pub(crate) drops: u64,

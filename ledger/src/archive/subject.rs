@@ -16,8 +16,8 @@ pub(crate) enum Subject {
 }
 
 impl Subject {
-    /// The events, orders, legs and tickets that a command can change. The `match` has no default arm, so that the compiler reports a new
-    /// command that is missing here.
+    /// The events, orders, legs and tickets that a command can change. The `match` has no default arm, so that the
+    /// compiler reports a new command that is missing here.
     pub(crate) fn of_command(command: &Command) -> Vec<Self> {
         match command {
             Command::InstallEvent(plan) => vec![Self::Event(plan.event)],

@@ -9,8 +9,8 @@ use crate::state::Ledger;
 impl Ledger {
     /// A buyer's record of unpaid holds over all nights of an event's tour; `None` if the buyer has no unpaid holds.
     ///
-    /// When an order ends unpaid, the updated record is stored under that order's night. Different nights can therefore have different
-    /// versions of the record, and this function returns the newest version.
+    /// When an order ends unpaid, the updated record is stored under that order's night. Different nights can therefore
+    /// have different versions of the record, and this function returns the newest version.
     pub(crate) fn unpaid_in_tour(&self, key: BuyerKey) -> Option<Unpaid> {
         let own = self.unpaid.get(key);
         if self.tours.is_empty() {
@@ -24,7 +24,8 @@ impl Ledger {
         })
     }
 
-    /// The end of a buyer's cooldown after unpaid orders; `None` if they can order now. Only the buyer's home shard knows it.
+    /// The end of a buyer's cooldown after unpaid orders; `None` if they can order now. Only the buyer's home shard
+    /// knows it.
     pub fn paused_until(&self, event: EventId, buyer: BuyerId) -> Option<Timestamp> {
         let until = self.unpaid_in_tour(BuyerKey { event, buyer })?.paused_until;
         (self.clock.now < until).then_some(until)
@@ -40,8 +41,8 @@ impl Ledger {
         }
     }
 
-    /// Ends a buyer's sessions (periods for choosing seats after admission from a waiting room) at an event and in the sale phases of the
-    /// event's tour.
+    /// Ends a buyer's sessions (periods for choosing seats after admission from a waiting room) at an event and in the
+    /// sale phases of the event's tour.
     pub(crate) fn end_turns(&mut self, key: BuyerKey, now: Timestamp) {
         let phases = self.phases(key.event).map(|it| it.event);
         let phases: Vec<_> = phases.filter(|it| !self.archive.is_sealed(*it)).collect();

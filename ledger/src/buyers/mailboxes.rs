@@ -1,7 +1,9 @@
-//! Accounts that share a mailbox, and therefore its purchase limit, its uses of a promo code and its cooldown (P7, ADR 0156).
+//! Accounts that share a mailbox, and therefore its purchase limit, its uses of a promo code and its cooldown (P7, ADR
+//! 0156).
 //!
-//! An address with a +tag is an account of its own. Before such an account reserves, the API server gives it the home shard of its mailbox,
-//! and links the two there and in the shard that counts promo codes. The account without a tag has the mailbox's id, so most buyers need no link.
+//! An address with a +tag is an account of its own. Before such an account reserves, the API server gives it the home
+//! shard of its mailbox, and links the two there and in the shard that counts promo codes. The account without a tag
+//! has the mailbox's id, so most buyers need no link.
 
 use super::MailboxLink;
 use crate::ids::{BuyerId, EventId};

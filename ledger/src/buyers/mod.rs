@@ -1,7 +1,7 @@
 //! Purchase limits per buyer (P7).
 //!
-//! All orders of a buyer for an event are opened in the buyer's home shard, so that shard can check the limit alone. If the buyer receives
-//! a ticket or an order in another shard, that shard reports it to the home shard (`quotas/`).
+//! All orders of a buyer for an event are opened in the buyer's home shard, so that shard can check the limit alone. If
+//! the buyer receives a ticket or an order in another shard, that shard reports it to the home shard (`quotas/`).
 
 mod cooldown;
 mod mailboxes;
@@ -30,7 +30,8 @@ pub struct MailboxLink {
     pub to: BuyerId,
 }
 
-/// The period in which a buyer may choose seats after admission from the waiting room. It begins with the buyer's first order.
+/// The period in which a buyer may choose seats after admission from the waiting room. It begins with the buyer's first
+/// order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Session {
     /// The buyer's index in the waiting room.
@@ -38,13 +39,15 @@ pub struct Session {
     pub until: Timestamp,
 }
 
-/// The state of one buyer at one event: the seats that count towards the purchase limit, and the buyer's period for choosing seats.
+/// The state of one buyer at one event: the seats that count towards the purchase limit, and the buyer's period for
+/// choosing seats.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Buyer {
-    /// The number of seats in the buyer's paid and unpaid orders for the event. Closed and refunded orders are not counted.
+    /// The number of seats in the buyer's paid and unpaid orders for the event. Closed and refunded orders are not
+    /// counted.
     pub seats: u16,
-    /// The buyer's period for choosing seats; `None` until the buyer has used a queue pass. The session is tied to one waiting room entry,
-    /// so a buyer who joins the queue twice cannot get a second session.
+    /// The buyer's period for choosing seats; `None` until the buyer has used a queue pass. The session is tied to one
+    /// waiting room entry, so a buyer who joins the queue twice cannot get a second session.
     pub session: Option<Session>,
 }
 
@@ -52,7 +55,8 @@ pub struct Buyer {
 #[derive(Clone, Debug, Default)]
 pub struct Buyers {
     events: BTreeMap<EventId, Slab<BuyerRecord>>,
-    /// The buyers' purchase limit counters that the present command has changed, so that the new counts can be reported.
+    /// The buyers' purchase limit counters that the present command has changed, so that the new counts can be
+    /// reported.
     pub(crate) changed: Vec<(EventId, Counter)>,
 }
 
@@ -60,8 +64,8 @@ pub struct Buyers {
 #[derive(Clone, Copy, Debug)]
 struct BuyerRecord {
     buyer: PackedId,
-    /// The buyer's index in the waiting room. This field and `until` describe the buyer's session, and mean nothing if `has_session` is
-    /// `false`.
+    /// The buyer's index in the waiting room. This field and `until` describe the buyer's session, and mean nothing if
+    /// `has_session` is `false`.
     index: u64,
     until: Timestamp,
     seats: u16,
@@ -103,8 +107,8 @@ impl BuyerRecord {
 }
 
 impl Buyers {
-    /// A buyer's state at an event: the seats that count towards the purchase limit, and the period for choosing seats. An unknown buyer
-    /// has the default state.
+    /// A buyer's state at an event: the seats that count towards the purchase limit, and the period for choosing seats.
+    /// An unknown buyer has the default state.
     pub fn get(&self, key: BuyerKey) -> Buyer {
         let buyers = self.events.get(&key.event);
         buyers
@@ -137,11 +141,13 @@ impl Buyers {
         buyers.put(BuyerRecord::new(key.buyer, buyer));
     }
 
-    /// Checks a queue pass, and returns the buyer's session (the period for choosing seats) that the pass starts or continues. The buyer
-    /// can open several orders in one session. An expired session can start again only if everyone in the waiting room has been admitted.
+    /// Checks a queue pass, and returns the buyer's session (the period for choosing seats) that the pass starts or
+    /// continues. The buyer can open several orders in one session. An expired session can start again only if everyone
+    /// in the waiting room has been admitted.
     ///
-    /// A session is tied to the waiting room entry whose pass started it, and a pass for any other entry is refused. `may_be_lost` lifts
-    /// this restriction. Set it if a rollback may have lost the buyer's original entry, so that the buyer had to join again.
+    /// A session is tied to the waiting room entry whose pass started it, and a pass for any other entry is refused.
+    /// `may_be_lost` lifts this restriction. Set it if a rollback may have lost the buyer's original entry, so that the
+    /// buyer had to join again.
     pub(crate) fn check_pass(
         &self,
         key: BuyerKey,
@@ -187,11 +193,11 @@ impl Buyers {
         }
     }
 
-    /// Counts `seats` towards the buyer's purchase limit, and stores the session that the buyer's queue pass has started. The caller must
-    /// have checked the limit and the pass.
+    /// Counts `seats` towards the buyer's purchase limit, and stores the session that the buyer's queue pass has
+    /// started. The caller must have checked the limit and the pass.
     ///
-    /// While a new order replaces an old order, the seats of both are counted briefly, and the `u16` counter may wrap around. The count is
-    /// correct again once [`Self::give_back`] has subtracted the old order's seats.
+    /// While a new order replaces an old order, the seats of both are counted briefly, and the `u16` counter may wrap
+    /// around. The count is correct again once [`Self::give_back`] has subtracted the old order's seats.
     pub(crate) fn take(&mut self, key: BuyerKey, seats: u16, session: Option<Session>) {
         // An order of extras leaves no record, so that giving them back and taking them again changes nothing.
         if seats == 0 && session.is_none() {

@@ -1,14 +1,16 @@
 //! Cooldown after repeated unpaid holds (P7).
 //!
-//! Without a cooldown, one person could block seats by reserving them again and again. So each buyer has two limits for an event or a whole
-//! tour: the number of unpaid orders, and their seat-time (seats multiplied by the time for which they were held). The seat-time limit lets
-//! a buyer try once more after a hold of the maximum number of seats has expired.
+//! Without a cooldown, one person could block seats by reserving them again and again. So each buyer has two limits for
+//! an event or a whole tour: the number of unpaid orders, and their seat-time (seats multiplied by the time for which
+//! they were held). The seat-time limit lets a buyer try once more after a hold of the maximum number of seats has
+//! expired.
 //!
-//! A buyer who reaches either limit cannot order for twice the length of a hold. Each further cooldown is three times as long as the
-//! previous one. If the event has a waiting room, a cooldown also ends the buyer's session.
+//! A buyer who reaches either limit cannot order for twice the length of a hold. Each further cooldown is three times
+//! as long as the previous one. If the event has a waiting room, a cooldown also ends the buyer's session.
 //!
-//! The first payment that a buyer fails to confirm with their bank is not counted, because banking apps can fail. Later unconfirmed
-//! payments count as unpaid orders. A buyer could otherwise block seats by starting payments and never confirming them.
+//! The first payment that a buyer fails to confirm with their bank is not counted, because banking apps can fail. Later
+//! unconfirmed payments count as unpaid orders. A buyer could otherwise block seats by starting payments and never
+//! confirming them.
 //!
 //! If a cooldown did not end the session, the last seats would go round among those who never pay: with 20 % attackers,
 //! a sale took 1.3 to 1.6 times as long without that rule, and 1.1 to 1.2 times with it. The buyer can reserve again
@@ -29,13 +31,15 @@ use crate::ids::{BuyerId, EventId, Timestamp};
 use crate::limits::{HOLD_MS_MAX, UNPAID_FULL_HOLDS_MAX, UNPAID_ORDERS_MAX};
 use crate::version;
 
-/// The record of one buyer's unpaid holds at an event. It decides when the buyer gets a cooldown, during which they cannot order.
+/// The record of one buyer's unpaid holds at an event. It decides when the buyer gets a cooldown, during which they
+/// cannot order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Unpaid {
-    /// Number of the buyer's orders that have ended unpaid since the buyer's latest cooldown began. A cooldown is a period in which the
-    /// buyer cannot order.
+    /// Number of the buyer's orders that have ended unpaid since the buyer's latest cooldown began. A cooldown is a
+    /// period in which the buyer cannot order.
     pub orders: u16,
-    /// The sum, over the unpaid orders since the latest cooldown began, of the number of seats times the milliseconds they were held.
+    /// The sum, over the unpaid orders since the latest cooldown began, of the number of seats times the milliseconds
+    /// they were held.
     pub seat_ms: u64,
     /// Number of cooldowns that the buyer has had.
     pub pauses: u8,
@@ -43,7 +47,8 @@ pub struct Unpaid {
     pub paused_until: Timestamp,
     /// Whether the buyer has ever started a payment and then not confirmed it with their bank.
     pub has_unconfirmed: bool,
-    /// Sum of the durations of the person's orders that waited for a bank transfer and ended unpaid. From cluster version 7 on.
+    /// Sum of the durations of the person's orders that waited for a bank transfer and ended unpaid. From cluster
+    /// version 7 on.
     pub transfer_ms: u64,
 }
 
@@ -95,8 +100,8 @@ impl Unpaid {
     }
 }
 
-/// The records of buyers' unpaid orders, by event and buyer. They are used to start a cooldown after repeated unpaid holds. A buyer's
-/// record is stored only in that buyer's home shard.
+/// The records of buyers' unpaid orders, by event and buyer. They are used to start a cooldown after repeated unpaid
+/// holds. A buyer's record is stored only in that buyer's home shard.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct UnpaidOrders(BTreeMap<BuyerKey, Unpaid>);
 
@@ -105,7 +110,8 @@ impl UnpaidOrders {
         self.0.get(&key).copied()
     }
 
-    /// Counts an order that ended unpaid after it had held `seats` for `held_ms`. Returns `true` if it starts a cooldown.
+    /// Counts an order that ended unpaid after it had held `seats` for `held_ms`. Returns `true` if it starts a
+    /// cooldown.
     ///
     /// `version`: the cluster version by which the shard decides.
     pub(crate) fn add(
@@ -126,8 +132,8 @@ impl UnpaidOrders {
         unpaid.add(seats, held_ms, full_holds_max, rules, now)
     }
 
-    /// Records that a buyer has started a payment and not confirmed it with their bank. Returns `true` if this is the buyer's first
-    /// unconfirmed payment, which does not count towards a cooldown.
+    /// Records that a buyer has started a payment and not confirmed it with their bank. Returns `true` if this is the
+    /// buyer's first unconfirmed payment, which does not count towards a cooldown.
     pub(crate) fn is_first_unconfirmed(&mut self, key: BuyerKey) -> bool {
         let unpaid = self.0.entry(key).or_default();
         !std::mem::replace(&mut unpaid.has_unconfirmed, true)

@@ -28,23 +28,23 @@ pub struct OrderCredit {
     pub issuer: IssuerId,
     /// The credit that has paid for the order's seats.
     pub spent: Money,
-    /// The credit that the buyer has got after the sale, for returned tickets or cheaper seats, less what was withdrawn or paid out.
-    /// Example: a ticket was returned for a credit of 50, of which 20 were then paid out, so this is 30.
+    /// The credit that the buyer has got after the sale, for returned tickets or cheaper seats, less what was withdrawn
+    /// or paid out. Example: a ticket was returned for a credit of 50, of which 20 were then paid out, so this is 30.
     pub granted: Money,
-    /// Store credit that a refund would have given back to the buyer, but that is kept to cover a loss such as a chargeback. From cluster
-    /// version 7 on.
+    /// Store credit that a refund would have given back to the buyer, but that is kept to cover a loss such as a
+    /// chargeback. From cluster version 7 on.
     ///
-    /// Example: a ticket that was paid with €50 of credit is refunded, while its order has an uncovered chargeback of €30. The buyer gets
-    /// €20 of credit back, and €30 are withheld.
+    /// Example: a ticket that was paid with €50 of credit is refunded, while its order has an uncovered chargeback of
+    /// €30. The buyer gets €20 of credit back, and €30 are withheld.
     pub withheld: Money,
-    /// The part of this order's spent credit that is reserved to cover a loss in another order. The two orders are linked by exchanges.
-    /// [`Command::ClaimCredit`](crate::Command::ClaimCredit) sets the amount.
+    /// The part of this order's spent credit that is reserved to cover a loss in another order. The two orders are
+    /// linked by exchanges. [`Command::ClaimCredit`](crate::Command::ClaimCredit) sets the amount.
     ///
-    /// Example: this order was paid with a credit of 50, and the order from which it was exchanged has an uncovered chargeback of 30. Then
-    /// 30 are reserved, and a refund of this order returns only 20.
+    /// Example: this order was paid with a credit of 50, and the order from which it was exchanged has an uncovered
+    /// chargeback of 30. Then 30 are reserved, and a refund of this order returns only 20.
     pub claimed: Money,
-    /// The frozen credit that the order has left in the buyer's balance. It stays there when the order is priced again. From cluster
-    /// version 8 on.
+    /// The frozen credit that the order has left in the buyer's balance. It stays there when the order is priced again.
+    /// From cluster version 8 on.
     pub frozen: Money,
 }
 

@@ -1,7 +1,8 @@
 //! Frozen credit: store credit whose payment is suspended or gone (ADR 0069).
 //!
-//! Nothing is stored for it. The amount follows from the order that has granted the credit, so a won dispute or the end of a suspension
-//! releases it. The balance may be in another shard than that order, so the caller of `UseCredit` states the sum for the account.
+//! Nothing is stored for it. The amount follows from the order that has granted the credit, so a won dispute or the end
+//! of a suspension releases it. The balance may be in another shard than that order, so the caller of `UseCredit`
+//! states the sum for the account.
 
 use crate::Money;
 use crate::orders::Order;
@@ -9,8 +10,8 @@ use crate::payments::AttemptState;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// The part of the credit that an order has granted and that the buyer must not spend. Example: a ticket of 50 was returned for credit,
-    /// and the bank then charges back 30, so the result is 30.
+    /// The part of the credit that an order has granted and that the buyer must not spend. Example: a ticket of 50 was
+    /// returned for credit, and the bank then charges back 30, so the result is 30.
     pub fn frozen_credit(&self, order: &Order) -> Money {
         let granted = order.credit().map_or(Money::ZERO, |it| it.granted);
         if self.is_suspended(order.id) {

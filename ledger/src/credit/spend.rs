@@ -1,10 +1,10 @@
 //! Transfers of store credit between buyers' balances, orders and shards.
 //!
-//! Credit lowers the price of a held order, seat by seat. For example, with two seats of €50, a balance of €70 pays for the first seat and
-//! for €20 of the second.
+//! Credit lowers the price of a held order, seat by seat. For example, with two seats of €50, a balance of €70 pays for
+//! the first seat and for €20 of the second.
 //!
-//! If the order ends unpaid, the credit goes back to the buyer's balance in the order's home shard. If a ticket is returned, the credit
-//! that paid for it goes back to the same balance.
+//! If the order ends unpaid, the credit goes back to the buyer's balance in the order's home shard. If a ticket is
+//! returned, the credit that paid for it goes back to the same balance.
 
 use probes::planted;
 
@@ -23,8 +23,8 @@ impl Ledger {
         &self.balances
     }
 
-    /// Handles [`Command::UseCredit`](crate::Command::UseCredit): pays as much as possible of a held order with store credit, or
-    /// removes the credit.
+    /// Handles [`Command::UseCredit`](crate::Command::UseCredit): pays as much as possible of a held order with store
+    /// credit, or removes the credit.
     pub(crate) fn use_credit(
         &mut self,
         id: OrderId,
@@ -39,7 +39,8 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// Handles [`Command::SendCredit`](crate::Command::SendCredit): moves the whole balance of a credit account to another shard.
+    /// Handles [`Command::SendCredit`](crate::Command::SendCredit): moves the whole balance of a credit account to
+    /// another shard.
     pub(crate) fn send_credit(&mut self, account: Account, to: ShardId) -> Outcome {
         if to == self.shard || to.0 == 0 {
             return Err(Rejection::WrongShard);
@@ -62,11 +63,12 @@ impl Ledger {
         }
     }
 
-    /// Pays as much as possible of a held order with the buyer's store credit from the organizer `issuer`. Any credit that was applied to
-    /// the order earlier is first put back into the buyer's balance. If `issuer` is `None`, the order is left without credit. Donations are
-    /// never paid with credit, and `frozen` stays in the balance.
+    /// Pays as much as possible of a held order with the buyer's store credit from the organizer `issuer`. Any credit
+    /// that was applied to the order earlier is first put back into the buyer's balance. If `issuer` is `None`, the
+    /// order is left without credit. Donations are never paid with credit, and `frozen` stays in the balance.
     ///
-    /// Example: an order has two seats of €50, and the balance is €70. The credit pays for the first seat and for €20 of the second.
+    /// Example: an order has two seats of €50, and the balance is €70. The credit pays for the first seat and for €20
+    /// of the second.
     pub(crate) fn spend_credit(&mut self, id: OrderId, issuer: Option<IssuerId>, frozen: Money) {
         let Some(order) = self.orders.get(&id) else {
             return;
@@ -102,22 +104,25 @@ impl Ledger {
         order.set_credit(credit);
     }
 
-    /// Puts the store credit that an order has used back into the buyer's balance, because the order ends without a sale.
+    /// Puts the store credit that an order has used back into the buyer's balance, because the order ends without a
+    /// sale.
     pub(crate) fn release_credit(&mut self, order: &Order) {
         if let Some((account, credit)) = self.spent_by(order) {
             self.balances.add(account, credit);
         }
     }
 
-    /// Gives the buyer back the store credit that paid for the returned tickets at `places`, less the fee `kept_share` in hundredths of a
-    /// percent. Example: with a fee of 10 %, a ticket that was paid with a credit of 50 gives back 45.
+    /// Gives the buyer back the store credit that paid for the returned tickets at `places`, less the fee `kept_share`
+    /// in hundredths of a percent. Example: with a fee of 10 %, a ticket that was paid with a credit of 50 gives
+    /// back 45.
     pub(crate) fn refund_credit(&mut self, id: OrderId, places: PlaceMask, kept_share: u16) {
         if let Some(order) = self.orders.get(&id) {
             self.return_spent_credit(id, order.credit_of(places, kept_share));
         }
     }
 
-    /// Adds `amount` to the store credit of a paid order's buyer, and records in the order that it has granted this amount.
+    /// Adds `amount` to the store credit of a paid order's buyer, and records in the order that it has granted this
+    /// amount.
     pub(crate) fn grant_credit(&mut self, id: OrderId, issuer: IssuerId, amount: Money) {
         let Some(order) = self.orders.get(&id).filter(|_| amount.is_positive()) else {
             return;
@@ -133,8 +138,9 @@ impl Ledger {
         order.set_credit(Some(credit));
     }
 
-    /// Removes `amount` from a buyer's store credit, to take back credit that the buyer got from this order, for example for a returned
-    /// ticket. The caller must have checked that the order has granted that much, and that the buyer's balance covers it.
+    /// Removes `amount` from a buyer's store credit, to take back credit that the buyer got from this order, for
+    /// example for a returned ticket. The caller must have checked that the order has granted that much, and that the
+    /// buyer's balance covers it.
     pub(crate) fn withdraw_credit(&mut self, id: OrderId, amount: Money) {
         let order = self.orders.get(&id);
         let Some((order, mut credit)) = order.and_then(|order| Some((order, order.credit()?))) else {
@@ -149,8 +155,8 @@ impl Ledger {
         order.set_credit(Some(credit).filter(|it| it.spent.is_positive() || it.granted.is_positive()));
     }
 
-    /// The store credit that the buyer got for returned tickets whose payment the organizer has lost since. Example: a €50 ticket was
-    /// returned for credit, and its direct debit then bounced. The result is €50.
+    /// The store credit that the buyer got for returned tickets whose payment the organizer has lost since. Example: a
+    /// €50 ticket was returned for credit, and its direct debit then bounced. The result is €50.
     pub fn unpaid_credit(&self, order: &Order) -> Money {
         let (granted, withheld) = order
             .credit()
@@ -161,8 +167,8 @@ impl Ledger {
     /// Takes back store credit that the buyer got for returned tickets whose payment the organizer has lost since
     /// ([`Self::unpaid_credit`]). Only unspent credit can be taken back.
     ///
-    /// Example: a €50 ticket was returned for credit, and its direct debit then bounced. The buyer has €20 of credit left, so €20 are taken
-    /// back.
+    /// Example: a €50 ticket was returned for credit, and its direct debit then bounced. The buyer has €20 of credit
+    /// left, so €20 are taken back.
     pub(crate) fn withdraw_unpaid_credit(&mut self, id: OrderId) {
         if let Some(order) = self.orders.get(&id) {
             let amount = self.unpaid_credit(order).min(self.credit_balance(order));
@@ -170,15 +176,15 @@ impl Ledger {
         }
     }
 
-    /// The buyer's store credit account into which credit was paid for this order, for example for returned tickets. `None` if the buyer
-    /// has got no credit for the order.
+    /// The buyer's store credit account into which credit was paid for this order, for example for returned tickets.
+    /// `None` if the buyer has got no credit for the order.
     pub fn granted_to(&self, order: &Order) -> Option<Account> {
         let credit = order.credit().filter(|credit| credit.granted.is_positive())?;
         self.credit_account(order, credit.issuer)
     }
 
-    /// The buyer's balance of store credit in this shard, with the organizer whose credit this order has spent or granted. It is 0 if the
-    /// order has neither spent nor granted credit.
+    /// The buyer's balance of store credit in this shard, with the organizer whose credit this order has spent or
+    /// granted. It is 0 if the order has neither spent nor granted credit.
     pub(crate) fn credit_balance(&self, order: &Order) -> Money {
         let account = order.credit().and_then(|it| self.credit_account(order, it.issuer));
         account.map_or(Money::ZERO, |account| self.balances.of(account))
@@ -190,8 +196,8 @@ impl Ledger {
         Some((self.credit_account(order, credit.issuer)?, credit.spent))
     }
 
-    /// Identifies the store credit account from which an order can be paid. The account belongs to the order's buyer, holds credit from the
-    /// organizer `issuer`, and is in the event's currency. `None` if the event is unknown.
+    /// Identifies the store credit account from which an order can be paid. The account belongs to the order's buyer,
+    /// holds credit from the organizer `issuer`, and is in the event's currency. `None` if the event is unknown.
     pub(crate) fn credit_account(&self, order: &Order, issuer: IssuerId) -> Option<Account> {
         Some(Account {
             buyer: order.buyer,

@@ -8,9 +8,9 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// Passes a command to its handler. The command is refused first if the shard is being repaired, if its event is sealed for archiving,
-    /// or if a transaction has locked its data. `stamped` is the time of the log entry, and `before` is the ledger's clock before that
-    /// entry.
+    /// Passes a command to its handler. The command is refused first if the shard is being repaired, if its event is
+    /// sealed for archiving, or if a transaction has locked its data. `stamped` is the time of the log entry, and
+    /// `before` is the ledger's clock before that entry.
     #[rustfmt::skip] // one command a line
     pub(crate) fn decide(&mut self, command: &Command, stamped: Timestamp, before: Timestamp, now: Timestamp) -> Outcome {
         let key = |order: &OrderId, attempt: &u8| AttemptKey { order: *order, attempt: *attempt };

@@ -1,5 +1,5 @@
-//! The handler of each kind of deadline (P5). It is harmless to handle a deadline late, because every decision compares the deadline with
-//! the clock again.
+//! The handler of each kind of deadline (P5). It is harmless to handle a deadline late, because every decision compares
+//! the deadline with the clock again.
 
 use crate::due::Due;
 use crate::ids::Timestamp;

@@ -1,5 +1,5 @@
-//! Routing of each command, message, transaction step and deadline to its handler. The business rules are in the handlers, not in this
-//! module.
+//! Routing of each command, message, transaction step and deadline to its handler. The business rules are in the
+//! handlers, not in this module.
 
 mod commands;
 mod deadlines;

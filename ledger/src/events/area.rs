@@ -1,8 +1,8 @@
-//! Areas and capacity pools (ADR 0137). An area is a section without numbered seats that has its own terms of sale. A capacity pool limits
-//! the combined sales of several areas.
+//! Areas and capacity pools (ADR 0137). An area is a section without numbered seats that has its own terms of sale. A
+//! capacity pool limits the combined sales of several areas.
 //!
-//! Each price tier of a product is one area. The capacity of a festival day or of a whole product is a pool. Names, days and tax rates are
-//! stored in the catalogue, not here.
+//! Each price tier of a product is one area. The capacity of a festival day or of a whole product is a pool. Names,
+//! days and tax rates are stored in the catalogue, not here.
 
 use super::{ALL_PERCENT, NEVER};
 use crate::ids::Timestamp;
@@ -10,8 +10,9 @@ use crate::ids::Timestamp;
 /// The terms of sale of a standing section.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Area {
-    /// Whether the area sells admission tickets, extras or donations. Only admission tickets count towards purchase limits. The kind never
-    /// changes, because a refund would otherwise correct the buyer's ticket count by the wrong number.
+    /// Whether the area sells admission tickets, extras or donations. Only admission tickets count towards purchase
+    /// limits. The kind never changes, because a refund would otherwise correct the buyer's ticket count by the wrong
+    /// number.
     pub kind: AreaKind,
     pub audience: Audience,
     pub opens_at: Timestamp,
@@ -19,8 +20,8 @@ pub struct Area {
     pub ends_at: Timestamp,
     /// Whether the section was created as an area; `false` if it began as an ordinary section. Never changes.
     ///
-    /// Sections that were created as areas come last in the event's plan. They play no part in choosing a buyer's registrar (the shard that
-    /// records the buyer's home shard).
+    /// Sections that were created as areas come last in the event's plan. They play no part in choosing a buyer's
+    /// registrar (the shard that records the buyer's home shard).
     pub is_added: bool,
     /// The shared capacities that limit this area, sorted by number.
     pub pools: Vec<CapacityPool>,
@@ -30,8 +31,8 @@ pub struct Area {
 pub enum AreaKind {
     #[default]
     Admission,
-    /// A product that admits no visitor, such as parking. Extras do not count towards purchase limits. A waiting room also ignores them
-    /// when it counts the remaining tickets.
+    /// A product that admits no visitor, such as parking. Extras do not count towards purchase limits. A waiting room
+    /// also ignores them when it counts the remaining tickets.
     Extra,
     /// A donation. It is treated like an extra, but a buyer cannot pay for it with credit from returned tickets.
     Donation,
@@ -48,8 +49,8 @@ pub enum Audience {
     Closed,
 }
 
-/// A capacity that several areas share, such as that of a festival day. All areas with this pool number are in one shard, and
-/// state the same capacity.
+/// A capacity that several areas share, such as that of a festival day. All areas with this pool number are in one
+/// shard, and state the same capacity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct CapacityPool {
     pub number: u16,
@@ -65,18 +66,21 @@ impl Area {
         (self.opens_at..self.ends_at).contains(&now)
     }
 
-    /// Whether this area is on sale to the general public at the time `now`, so that buyers need no code to reserve in it.
+    /// Whether this area is on sale to the general public at the time `now`, so that buyers need no code to reserve in
+    /// it.
     pub fn is_on_public_sale(&self, now: Timestamp) -> bool {
         self.audience == Audience::Public && self.is_in_period(now)
     }
 
-    /// Whether the area's tickets admit to the event and are offered to all buyers without a code, regardless of the sale period.
+    /// Whether the area's tickets admit to the event and are offered to all buyers without a code, regardless of the
+    /// sale period.
     pub fn is_public_admission(&self) -> bool {
         self.audience == Audience::Public && !self.is_extra()
     }
 
-    /// Whether tickets of this area can be resold. A resale ticket is offered to all buyers like any other available ticket of the area.
-    /// Resale therefore requires an area that sells admission tickets to the public, has no end of sale, and belongs to no capacity pool.
+    /// Whether tickets of this area can be resold. A resale ticket is offered to all buyers like any other available
+    /// ticket of the area. Resale therefore requires an area that sells admission tickets to the public, has no end of
+    /// sale, and belongs to no capacity pool.
     pub fn allows_resale(&self) -> bool {
         self.is_public_admission() && self.pools.is_empty() && self.ends_at == NEVER
     }

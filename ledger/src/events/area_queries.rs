@@ -1,5 +1,5 @@
-//! Queries about an event's areas (products without numbered seats), including how many tickets are left when several areas share a
-//! capacity.
+//! Queries about an event's areas (products without numbered seats), including how many tickets are left when several
+//! areas share a capacity.
 
 use std::collections::BTreeMap;
 
@@ -37,7 +37,8 @@ impl EventPlan {
         pools.into_values().collect()
     }
 
-    /// The number of sections in the event's plan, without the sections that were created as areas (products without numbered seats).
+    /// The number of sections in the event's plan, without the sections that were created as areas (products without
+    /// numbered seats).
     pub fn base_section_count(&self) -> usize {
         let last = self.sections.iter().rposition(|it| !it.is_added());
         last.map_or(0, |last| last + 1)
@@ -58,19 +59,19 @@ impl EventPlan {
         counts.fold(0, u16::saturating_add)
     }
 
-    /// Whether an order for `legs` needs a queue pass from the waiting room. That is the case if it requests any admission ticket that is
-    /// on sale to the public. Extras, such as parking, need no pass.
+    /// Whether an order for `legs` needs a queue pass from the waiting room. That is the case if it requests any
+    /// admission ticket that is on sale to the public. Extras, such as parking, need no pass.
     pub fn needs_pass(&self, legs: &[LegWant]) -> bool {
         let is_public = |it: &LegWant| self.area_of(&it.want).is_none_or(Area::is_public_admission);
         legs.iter().any(is_public)
     }
 
-    /// How many more tickets the sections selected by `is_offered` can sell in total, if each section and each capacity pool may be filled
-    /// up to `percent`.
+    /// How many more tickets the sections selected by `is_offered` can sell in total, if each section and each capacity
+    /// pool may be filled up to `percent`.
     ///
-    /// Sections can share a capacity pool, so the sum of their `available` counts would be too high. This function instead simulates the
-    /// sale, beginning with the sections that have the fewest pools. The returned number of tickets can always be sold, and it is 0 only if
-    /// no ticket can be sold.
+    /// Sections can share a capacity pool, so the sum of their `available` counts would be too high. This function
+    /// instead simulates the sale, beginning with the sections that have the fewest pools. The returned number of
+    /// tickets can always be sold, and it is 0 only if no ticket can be sold.
     pub fn places_left(
         &self,
         counts: impl Fn(SectionNo) -> Counts,
@@ -105,11 +106,11 @@ impl EventPlan {
         total
     }
 
-    /// Counts the remaining tickets (stock), by which a waiting room decides whether to admit more buyers. Only admission tickets on public
-    /// sale are counted, and only in the sections for which `is_counted` returns `true`.
+    /// Counts the remaining tickets (stock), by which a waiting room decides whether to admit more buyers. Only
+    /// admission tickets on public sale are counted, and only in the sections for which `is_counted` returns `true`.
     ///
-    /// Some areas may go on sale later. If no ticket is available now, the tickets of those areas are reported as held, so that the event
-    /// does not appear to be sold out.
+    /// Some areas may go on sale later. If no ticket is available now, the tickets of those areas are reported as held,
+    /// so that the event does not appear to be sold out.
     pub(crate) fn stock(
         &self,
         counts: impl Fn(SectionNo) -> Counts,

@@ -1,7 +1,7 @@
 //! Corrections of a published event: its prices, blocked seats, standing capacities and areas.
 //!
-//! Existing orders keep their seats and the prices that their buyers were shown. If a correction blocks a seat that belongs to an order,
-//! the block takes effect when the order releases the seat.
+//! Existing orders keep their seats and the prices that their buyers were shown. If a correction blocks a seat that
+//! belongs to an order, the block takes effect when the order releases the seat.
 
 use super::EventPlan;
 use super::validate::{may_follow, valid_rules, valid_sections};
@@ -11,7 +11,8 @@ use crate::state::Ledger;
 use crate::version;
 
 impl EventPlan {
-    /// Whether this plan is an allowed correction of the event's plan `before` at this cluster version, so that every shard accepts it.
+    /// Whether this plan is an allowed correction of the event's plan `before` at this cluster version, so that every
+    /// shard accepts it.
     pub fn corrects(&self, before: &Self, version: u16) -> bool {
         let mut sections = self.sections.iter().zip(&before.sections);
         let mut added = self.sections.iter().skip(before.sections.len());
@@ -29,8 +30,8 @@ impl EventPlan {
 }
 
 impl Ledger {
-    /// Replaces an event's sections with those of a newer plan. This function also validates the plan's rules, but leaves it to the caller
-    /// to install them. An invalid plan therefore changes neither the sections nor the rules.
+    /// Replaces an event's sections with those of a newer plan. This function also validates the plan's rules, but
+    /// leaves it to the caller to install them. An invalid plan therefore changes neither the sections nor the rules.
     pub(super) fn correct_sections(&mut self, plan: &EventPlan, now: Timestamp) -> Result<(), Rejection> {
         let known = self.events.get(&plan.event);
         let known = &known.ok_or(Rejection::EventUnknown)?.plan;

@@ -35,16 +35,17 @@ impl Ledger {
         })
     }
 
-    /// The sale phase with this number in the tour of `night`, if it is installed. A deleted phase can briefly share its number
-    /// with a new one, so a phase that is not closed is preferred.
+    /// The sale phase with this number in the tour of `night`, if it is installed. A deleted phase can briefly share
+    /// its number with a new one, so a phase that is not closed is preferred.
     pub fn phase(&self, night: EventId, number: u8) -> Option<&EventPlan> {
         self.phases(night)
             .filter(|it| it.rules.phase().is_some_and(|it| it.number == number))
             .min_by_key(|it| it.rules.sale.is_over())
     }
 
-    /// The maximum percentage of a section's seats that the sale phase `number` may sell; see [`Phase::ceiling_percent`]. The result is 100
-    /// (no limit) if `number` is 0, which stands for a sale without a phase, or if `want` requests extras.
+    /// The maximum percentage of a section's seats that the sale phase `number` may sell; see
+    /// [`Phase::ceiling_percent`]. The result is 100 (no limit) if `number` is 0, which stands for a sale without a
+    /// phase, or if `want` requests extras.
     #[inline]
     pub(crate) fn ceiling(&self, night: EventId, number: u8, want: &Want) -> Result<u8, Rejection> {
         let is_extra = |(section, _)| self.is_extra(SectionKey { event: night, section });

@@ -28,7 +28,7 @@ use crate::ids::Timestamp;
 #[derive(Clone, Debug)]
 pub struct EventState {
     pub plan: EventPlan,
-    /// The time at which the event's waiting room next has work to do, such as admitting more buyers. The same time is stored in the
-    /// shard's index of deadlines.
+    /// The time at which the event's waiting room next has work to do, such as admitting more buyers. The same time is
+    /// stored in the shard's index of deadlines.
     pub(crate) waiting_room_due: Option<Timestamp>,
 }

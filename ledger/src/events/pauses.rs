@@ -1,7 +1,7 @@
 //! Pauses of sales with a waiting room, which stop the clock of every turn (ADR 0157).
 //!
-//! Every shard of an event measures the pause by its own log. The waiting room stops its [`TurnClock`](crate::queue::TurnClock), and home
-//! shards extend the sessions of their buyers when the pause ends.
+//! Every shard of an event measures the pause by its own log. The waiting room stops its
+//! [`TurnClock`](crate::queue::TurnClock), and home shards extend the sessions of their buyers when the pause ends.
 //!
 //! Invariant: a turn gains the length of the pause and no more, and one that had ended before the pause stays ended.
 
@@ -53,7 +53,8 @@ impl Ledger {
         self.schedule_phase_stock(event, now);
     }
 
-    /// The next time at which the end of a night's sale can begin or end the pause of a phase. The phase's stock report is due then.
+    /// The next time at which the end of a night's sale can begin or end the pause of a phase. The phase's stock report
+    /// is due then.
     pub(super) fn next_pause_change(&self, phase: EventId, now: Timestamp) -> Option<Timestamp> {
         let ends_at = self.events.get(&phase)?.plan.rules.phase()?.ends_at;
         let on_sale = || self.nights_on_sale(phase, now);

@@ -11,16 +11,16 @@ use crate::outcome::Rejection;
 use crate::queue::beacon::Beacon;
 use crate::vouchers::Voucher;
 
-/// The sections and rules of an event. Every shard of the event has the same plan. A plan with a higher `version` replaces the rules, and
-/// may change the sections as far as [`SectionPlan::corrects`] allows.
+/// The sections and rules of an event. Every shard of the event has the same plan. A plan with a higher `version`
+/// replaces the rules, and may change the sections as far as [`SectionPlan::corrects`] allows.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct EventPlan {
     pub event: EventId,
     /// Version of the plan, which grows with every change.
     pub version: u64,
     pub rules: EventRules,
-    /// The event's sections. A section's number is its index in this list. The list is empty if the plan describes a tour's sale
-    /// [phase](super::Phase), which has only a waiting room and no seats.
+    /// The event's sections. A section's number is its index in this list. The list is empty if the plan describes a
+    /// tour's sale [phase](super::Phase), which has only a waiting room and no seats.
     pub sections: Vec<SectionPlan>,
 }
 
@@ -44,33 +44,34 @@ pub struct EventRules {
     pub waiting_room_shard: ShardId,
     /// The number of changes to the event that were announced to ticket holders by email; 0 if there has been none.
     pub notice: u32,
-    /// The maximum delay, in milliseconds, before the seats of an order that has ended unpaid become available again. The actual delay is
-    /// random. With 0, the seats become available at once.
+    /// The maximum delay, in milliseconds, before the seats of an order that has ended unpaid become available again.
+    /// The actual delay is random. With 0, the seats become available at once.
     pub release_window_ms: u32,
     /// The event's promo codes, sorted by number. From cluster version 4 on.
     pub vouchers: Vec<Voucher>,
-    /// The version of the event details that invoices print: name, venue, time, seller and tax. It grows whenever one of these details
-    /// changes. An invoice prints the version that was current when its order was paid.
+    /// The version of the event details that invoices print: name, venue, time, seller and tax. It grows whenever one
+    /// of these details changes. An invoice prints the version that was current when its order was paid.
     pub invoice_facts: u8,
     pub after_sale: AfterSale,
-    /// Sections whose available seats are reserved for the waiting list. Only box office orders can hold them. From cluster
-    /// version 4 on.
+    /// Sections whose available seats are reserved for the waiting list. Only box office orders can hold them. From
+    /// cluster version 4 on.
     pub standby_sections: Vec<SectionNo>,
-    /// How each buyer's home shard is chosen. If `true`, the home shard is assigned when the buyer opens their first order. If `false`, it
-    /// is computed from the buyer's id. The setting never changes for an event. From cluster version 5 on.
+    /// How each buyer's home shard is chosen. If `true`, the home shard is assigned when the buyer opens their first
+    /// order. If `false`, it is computed from the buyer's id. The setting never changes for an event. From cluster
+    /// version 5 on.
     pub claimed_homes: bool,
-    /// The tour to which the event belongs, if any. An event normally joins a tour when the event is created. An existing event cannot join
-    /// a tour, but it can become the first night of a new tour. From cluster version 6 on.
+    /// The tour to which the event belongs, if any. An event normally joins a tour when the event is created. An
+    /// existing event cannot join a tour, but it can become the first night of a new tour. From cluster version 6 on.
     pub tour: Option<Tour>,
     /// The terms of payment by bank transfer; `None` if buyers cannot choose it. From cluster version 6 on.
     pub bank_transfer: Option<BankTransferTerms>,
-    /// Whether a mailbox is one person for queue positions and the purchase limit, whatever +tags its accounts have. The setting never
-    /// changes for an event. From cluster version 8 on.
+    /// Whether a mailbox is one person for queue positions and the purchase limit, whatever +tags its accounts have.
+    /// The setting never changes for an event. From cluster version 8 on.
     pub counts_mailboxes: bool,
 }
 
-/// The terms on which buyers can pay by bank transfer. The API server converts the numbers of days into deadlines, because a shard does not
-/// know when the event takes place.
+/// The terms on which buyers can pay by bank transfer. The API server converts the numbers of days into deadlines,
+/// because a shard does not know when the event takes place.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct BankTransferTerms {
     /// The time that a buyer has to pay by bank transfer, in calendar days after the day of the order.
@@ -99,8 +100,8 @@ impl EventRules {
         }
     }
 
-    /// The sections whose available seats are shown as reserved for the waiting list. Empty once the sale is over, because the waiting list
-    /// ends with the sale.
+    /// The sections whose available seats are shown as reserved for the waiting list. Empty once the sale is over,
+    /// because the waiting list ends with the sale.
     pub fn kept_sections(&self) -> &[SectionNo] {
         if self.sale.is_over() {
             &[]
@@ -122,8 +123,9 @@ impl EventRules {
         self.vouchers.iter().find(|voucher| voucher.number == number)
     }
 
-    /// The public randomness beacon from which queue positions are drawn, and the secret key for the participants' pseudonyms. `None` if
-    /// the event has no waiting room, or if its draw uses an operator's secret instead of a beacon.
+    /// The public randomness beacon from which queue positions are drawn, and the secret key for the participants'
+    /// pseudonyms. `None` if the event has no waiting room, or if its draw uses an operator's secret instead of a
+    /// beacon.
     pub fn public_draw(&self) -> Option<(Beacon, &[u8; 32])> {
         match &self.queue.as_ref()?.draw {
             DrawRules::Public { beacon, pseudonym_key } => Some((*beacon, pseudonym_key)),
@@ -131,8 +133,8 @@ impl EventRules {
         }
     }
 
-    /// The operator's secret from which the waiting room's queue positions are drawn. `None` if the event has no waiting room, or if its
-    /// draw uses a public randomness beacon.
+    /// The operator's secret from which the waiting room's queue positions are drawn. `None` if the event has no
+    /// waiting room, or if its draw uses a public randomness beacon.
     pub fn draw_secret(&self) -> Option<&[u8; 32]> {
         match &self.queue.as_ref()?.draw {
             DrawRules::Secret { secret, .. } => Some(secret),
@@ -229,8 +231,8 @@ pub struct QueueRules {
     pub verify_at_turn: bool,
 }
 
-/// Hashes the waiting room's rules for the state digest that replicas compare. `verify_at_turn` is hashed only if it is `true`, so that
-/// replicas of older releases, which lack this field, compute the same digest.
+/// Hashes the waiting room's rules for the state digest that replicas compare. `verify_at_turn` is hashed only if it is
+/// `true`, so that replicas of older releases, which lack this field, compute the same digest.
 impl Hash for QueueRules {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let Self {
@@ -250,8 +252,8 @@ impl Hash for QueueRules {
 pub enum DrawRules {
     /// A draw from the operator's secret. Only events that were created below cluster version 3 have it.
     Secret {
-        /// The secret that the operator has chosen as input for the draw of queue positions. Its SHA-256 hash is published when the event
-        /// is created, and the secret itself is published after the draw.
+        /// The secret that the operator has chosen as input for the draw of queue positions. Its SHA-256 hash is
+        /// published when the event is created, and the secret itself is published after the draw.
         secret: [u8; 32],
         /// A public random value that the operator cannot choose (lottery numbers, a block hash); may be empty.
         public_value: Vec<u8>,
@@ -259,8 +261,8 @@ pub enum DrawRules {
     /// A draw from a random value that a public beacon publishes after the roster was closed.
     Public {
         beacon: Beacon,
-        /// The key from which each participant's [`pseudonym`](crate::queue::pseudonym) is derived. The key is secret, so that participants
-        /// can recognise only their own pseudonym.
+        /// The key from which each participant's [`pseudonym`](crate::queue::pseudonym) is derived. The key is secret,
+        /// so that participants can recognise only their own pseudonym.
         pseudonym_key: [u8; 32],
     },
 }
@@ -312,8 +314,8 @@ impl Hash for SectionPlan {
 }
 
 impl SectionPlan {
-    /// Whether this plan may replace `before`. Only the prices, the blocked seats, the standing capacity and an area's terms of sale may
-    /// differ. Seats never move to other positions or shards, and ticket types are never removed.
+    /// Whether this plan may replace `before`. Only the prices, the blocked seats, the standing capacity and an area's
+    /// terms of sale may differ. Seats never move to other positions or shards, and ticket types are never removed.
     pub fn corrects(&self, before: &Self) -> bool {
         let layout = match (&self.layout, &before.layout) {
             (Layout::Seated(grid), Layout::Seated(before)) => {
@@ -332,8 +334,8 @@ impl SectionPlan {
             && self.type_prices.len() >= before.type_prices.len()
     }
 
-    /// Whether the section has been an area (a product without numbered seats) since its creation. It is `false` for an ordinary section
-    /// that became an area later; see [`Area::is_added`].
+    /// Whether the section has been an area (a product without numbered seats) since its creation. It is `false` for an
+    /// ordinary section that became an area later; see [`Area::is_added`].
     pub fn is_added(&self) -> bool {
         self.area.as_ref().is_some_and(|area| area.is_added)
     }
@@ -356,8 +358,8 @@ pub enum Layout {
     },
 }
 
-/// The layout of a section with numbered seats, as a grid of cells. The cells are numbered row by row from the front, and a seat has the
-/// number of its cell.
+/// The layout of a section with numbered seats, as a grid of cells. The cells are numbered row by row from the front,
+/// and a seat has the number of its cell.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Grid {
     pub rows: u16,
@@ -367,13 +369,14 @@ pub struct Grid {
     pub blocked: Vec<SeatNo>,
     /// Seats for wheelchair users, sorted. Adjacent seats serve their companions.
     pub accessible: Vec<SeatNo>,
-    /// The grid cells that have no seat, sorted: aisles, and the ends of short rows. Two seats with such a cell between them do not count
-    /// as adjacent.
+    /// The grid cells that have no seat, sorted: aisles, and the ends of short rows. Two seats with such a cell between
+    /// them do not count as adjacent.
     pub absent: Vec<SeatNo>,
     /// The row whose middle has the best seats, counted from 0.
     pub best_row: u16,
-    /// How far this section lies behind the frontmost section with the same price, in half seat widths. The distance is measured between
-    /// the best seats of the two sections. It is used to rank the seats of different sections against each other.
+    /// How far this section lies behind the frontmost section with the same price, in half seat widths. The distance is
+    /// measured between the best seats of the two sections. It is used to rank the seats of different sections against
+    /// each other.
     pub behind: u16,
 }
 

@@ -22,8 +22,8 @@ impl Ledger {
         self.removed_events.contains(&event)
     }
 
-    /// Whether this shard has an order of the event, or seats that are held, pinned or sold for such an order. Orders that ended unpaid do
-    /// not count. An order that was paid always counts, even after a refund.
+    /// Whether this shard has an order of the event, or seats that are held, pinned or sold for such an order. Orders
+    /// that ended unpaid do not count. An order that was paid always counts, even after a refund.
     pub fn has_orders_of(&self, event: EventId) -> bool {
         let seats = self.seats.counts(event);
         seats.held + seats.pinned + seats.sold > 0 || self.orders_of(event).next().is_some()

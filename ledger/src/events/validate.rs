@@ -8,8 +8,8 @@ use crate::limits::*;
 use crate::version;
 use crate::vouchers::{Voucher, VoucherCodes};
 
-/// Whether the number of an event's sections and each section are within the ledger's limits. A plan for which this is `false` must not be
-/// installed.
+/// Whether the number of an event's sections and each section are within the ledger's limits. A plan for which this is
+/// `false` must not be installed.
 pub(crate) fn valid_sections(plan: &EventPlan, version: u16) -> bool {
     let sections = &plan.sections;
     sections.is_empty() == plan.is_phase()
@@ -44,8 +44,8 @@ fn valid_areas(plan: &EventPlan) -> bool {
 }
 
 impl EventPlan {
-    /// Whether the tour membership in `rules` is valid for this event at this cluster version. `is_new` is `false` if `rules` replace the
-    /// rules of an installed event.
+    /// Whether the tour membership in `rules` is valid for this event at this cluster version. `is_new` is `false` if
+    /// `rules` replace the rules of an installed event.
     pub fn may_have_tour(&self, rules: &EventRules, is_new: bool, version: u16) -> bool {
         let Some(tour) = &rules.tour else {
             return is_new || self.rules.tour.is_none();
@@ -129,8 +129,8 @@ fn valid_vouchers(vouchers: &[Voucher]) -> bool {
         && seats.map(|kept| kept.seats.len()).sum::<usize>() <= VOUCHER_SEATS_MAX
 }
 
-/// Whether the rules `new` may replace `old`. They must keep the currency, the waiting room's shard, the way in which buyers get their home
-/// shard, and the source of randomness for the draw.
+/// Whether the rules `new` may replace `old`. They must keep the currency, the waiting room's shard, the way in which
+/// buyers get their home shard, and the source of randomness for the draw.
 pub(super) fn may_follow(old: &EventRules, new: &EventRules) -> bool {
     let draw = |rules: &EventRules| match rules.queue.as_ref().map(|queue| queue.draw.clone()) {
         // Earlier releases let the public value change until the draw.

@@ -1,7 +1,7 @@
 //! Commands and deadlines of waiting rooms: joins, the draw, admissions and reports of remaining seats.
 //!
-//! The decisions are made by [`WaitingRoom`]. This module passes the event's rules to it, records the resulting changes, and updates the
-//! shard's index of deadlines.
+//! The decisions are made by [`WaitingRoom`]. This module passes the event's rules to it, records the resulting
+//! changes, and updates the shard's index of deadlines.
 
 use crate::change::Change;
 use crate::due::Due;
@@ -74,8 +74,8 @@ impl Ledger {
         Ok(Acceptance::Acknowledged)
     }
 
-    /// Handles [`Command::RecordBallotMails`](crate::Command::RecordBallotMails): records which participants of a ballot need no further
-    /// email about their result, because the email was sent or cannot be delivered.
+    /// Handles [`Command::RecordBallotMails`](crate::Command::RecordBallotMails): records which participants of a
+    /// ballot need no further email about their result, because the email was sent or cannot be delivered.
     pub(crate) fn record_ballot_mails(&mut self, event: EventId, won: &[u32], lost: &[u32]) -> Outcome {
         let state = self.events.get(&event).ok_or(Rejection::EventUnknown)?;
         let room = self.waiting_rooms.get_mut(&event);
@@ -105,8 +105,8 @@ impl Ledger {
         Ok(Acceptance::QueueJoined { indexes })
     }
 
-    /// Handles [`Command::DrawQueue`](crate::Command::DrawQueue): draws the queue positions with the beacon's value, unless that
-    /// has happened.
+    /// Handles [`Command::DrawQueue`](crate::Command::DrawQueue): draws the queue positions with the beacon's value,
+    /// unless that has happened.
     pub(crate) fn draw_queue(&mut self, event: EventId, round: u64, signature: &[u8], now: Timestamp) -> Outcome {
         let state = self.events.get(&event).ok_or(Rejection::EventUnknown)?;
         let room = self.waiting_rooms.get_mut(&event).ok_or(Rejection::QueueNone)?;
@@ -119,8 +119,8 @@ impl Ledger {
         Ok(Acceptance::QueueDrawn)
     }
 
-    /// The waiting room draws in this shard that still wait for their random value. Each entry has the event, the public randomness beacon,
-    /// and the beacon round that is needed.
+    /// The waiting room draws in this shard that still wait for their random value. Each entry has the event, the
+    /// public randomness beacon, and the beacon round that is needed.
     pub fn pending_draws(&self) -> Vec<(EventId, Beacon, u64)> {
         let pending = self.waiting_rooms.iter().filter_map(|(event, room)| {
             let (beacon, _) = self.events.get(event)?.plan.rules.public_draw()?;
@@ -130,8 +130,8 @@ impl Ledger {
         pending.filter(|_| self.closed_since.is_none()).collect()
     }
 
-    /// Handles [`Command::DecideLostDraw`](crate::Command::DecideLostDraw): records the organizer's decision to repeat or to redraw a
-    /// ballot whose draw may have been lost in a rollback.
+    /// Handles [`Command::DecideLostDraw`](crate::Command::DecideLostDraw): records the organizer's decision to repeat
+    /// or to redraw a ballot whose draw may have been lost in a rollback.
     pub(crate) fn decide_lost_draw(
         &mut self,
         event: EventId,
@@ -153,8 +153,8 @@ impl Ledger {
         Ok(Acceptance::Acknowledged)
     }
 
-    /// The ballots in this shard whose draw may have been lost in a rollback. Each is on hold until its organizer decides to repeat the
-    /// published draw or to draw again.
+    /// The ballots in this shard whose draw may have been lost in a rollback. Each is on hold until its organizer
+    /// decides to repeat the published draw or to draw again.
     pub fn undecided_ballots(&self, now: Timestamp) -> impl Iterator<Item = EventId> + '_ {
         let undecided = self.all_phases().filter(move |plan| {
             let room = self.waiting_rooms.get(&plan.event);
@@ -163,8 +163,8 @@ impl Ledger {
         undecided.map(|plan| plan.event)
     }
 
-    /// Tells each waiting room of this shard that a rollback has lost recent log entries. Events that are sealed for archiving are skipped,
-    /// because their sale is over.
+    /// Tells each waiting room of this shard that a rollback has lost recent log entries. Events that are sealed for
+    /// archiving are skipped, because their sale is over.
     pub(crate) fn roll_back_waiting_rooms(&mut self, mark: u16) {
         let events = self.waiting_rooms.keys().copied();
         let open = events.filter(|event| !self.archive.is_sealed(*event));
@@ -184,7 +184,8 @@ impl Ledger {
         }
     }
 
-    /// Creates the waiting room of a new event. Does nothing if the event's rules have no waiting room, or assign it to another shard.
+    /// Creates the waiting room of a new event. Does nothing if the event's rules have no waiting room, or assign it to
+    /// another shard.
     pub(crate) fn open_waiting_room(&mut self, event: EventId, now: Timestamp) {
         let Some(state) = self.events.get(&event) else {
             return;
@@ -224,7 +225,8 @@ impl Ledger {
         self.schedule_waiting_room(event, now);
     }
 
-    /// Handles `Due::Stock`: reports this shard's stock to the waiting room. A phase also follows the ends of its nights.
+    /// Handles `Due::Stock`: reports this shard's stock to the waiting room. A phase also follows the ends of its
+    /// nights.
     pub(crate) fn stock_due(&mut self, event: EventId, now: Timestamp) {
         let of_phase = self.phase_stock(event, now);
         if of_phase.is_none() {
@@ -264,7 +266,8 @@ impl Ledger {
         }
     }
 
-    /// Tells an event's waiting room how many seats the shard `from` has left, and schedules the room's next admission accordingly.
+    /// Tells an event's waiting room how many seats the shard `from` has left, and schedules the room's next admission
+    /// accordingly.
     pub(crate) fn update_stock(&mut self, from: ShardId, event: EventId, stock: Stock, now: Timestamp) {
         if let Some(room) = self.waiting_rooms.get_mut(&event) {
             room.update_stock(from, stock);
@@ -272,8 +275,8 @@ impl Ledger {
         }
     }
 
-    /// Stores the time at which an event's waiting room next has work to do in the shard's index of deadlines. Must be called after every
-    /// change that may affect that time.
+    /// Stores the time at which an event's waiting room next has work to do in the shard's index of deadlines. Must be
+    /// called after every change that may affect that time.
     pub(crate) fn schedule_waiting_room(&mut self, event: EventId, now: Timestamp) {
         let (Some(state), Some(room)) = (self.events.get_mut(&event), self.waiting_rooms.get(&event)) else {
             return;

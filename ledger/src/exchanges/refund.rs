@@ -1,7 +1,8 @@
-//! Refund of exchanged money to the online payment from which it came, after the new order's event was cancelled (ADR 0111).
+//! Refund of exchanged money to the online payment from which it came, after the new order's event was cancelled (ADR
+//! 0111).
 //!
-//! The carried part of the old order's payment becomes an ordinary refund. The link records it as a loss, which `CarryLoss` sets against the
-//! new order's debt. If the refund fails, it becomes a debt of the old order.
+//! The carried part of the old order's payment becomes an ordinary refund. The link records it as a loss, which
+//! `CarryLoss` sets against the new order's debt. If the refund fails, it becomes a debt of the old order.
 
 use crate::Money;
 use crate::ids::OrderId;
@@ -28,8 +29,8 @@ impl Ledger {
         }
     }
 
-    /// The money that an exchange has carried from `order` to `new`, and that can go back to an online payment. Example: a chargeback has
-    /// taken 20 of the 50 that were carried, so the result is 30.
+    /// The money that an exchange has carried from `order` to `new`, and that can go back to an online payment.
+    /// Example: a chargeback has taken 20 of the 50 that were carried, so the result is 30.
     pub fn refundable_by_exchange(&self, order: &Order, new: OrderId) -> Money {
         let own = self.payments.get(order.payment_key());
         let link = order.later_exchanges().find(|it| it.order == new);

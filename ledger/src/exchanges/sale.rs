@@ -1,4 +1,5 @@
-//! Creation of the new order in a ticket exchange. It is a box office order that is opened, sold and paid within one log entry.
+//! Creation of the new order in a ticket exchange. It is a box office order that is opened, sold and paid within one
+//! log entry.
 
 use super::{CarriedLoss, ExchangeLink, ExchangeTickets};
 use crate::buyers::BuyerKey;
@@ -21,8 +22,8 @@ use crate::{Money, PlaceMask};
 const PRICE_MAX: Money = Money(1 << 53);
 
 impl Ledger {
-    /// Handles [`Command::ExchangeTickets`](crate::Command::ExchangeTickets): voids tickets of one event, and opens a paid order
-    /// for another one with their value.
+    /// Handles [`Command::ExchangeTickets`](crate::Command::ExchangeTickets): voids tickets of one event, and opens a
+    /// paid order for another one with their value.
     pub(crate) fn exchange_tickets(&mut self, exchange: &ExchangeTickets, now: Timestamp) -> Outcome {
         if self.is_repeated_exchange(exchange)? {
             probes::reached(probes::Mark::RepeatedCommand);
@@ -56,8 +57,8 @@ impl Ledger {
         self.payment_acceptance(exchange.order)
     }
 
-    /// Checks those parts of an exchange that are stored in this shard: the old order, its tickets and the new seats. If any of the new
-    /// seats are listed for resale, returns the refunds that their sellers would get.
+    /// Checks those parts of an exchange that are stored in this shard: the old order, its tickets and the new seats.
+    /// If any of the new seats are listed for resale, returns the refunds that their sellers would get.
     ///
     /// # Errors
     /// The rejection that the command would get.
@@ -120,8 +121,9 @@ impl Ledger {
 
     /// Asks other shards to lock the order whose tickets a buyer wants to exchange, and then to lock those tickets.
     ///
-    /// The order is locked first because its home shard verifies the ticket ids at the same time. Each ticket id contains the number of the
-    /// ticket's shard, so an unverified id could send a request to a shard that does not exist.
+    /// The order is locked first because its home shard verifies the ticket ids at the same time. Each ticket id
+    /// contains the number of the ticket's shard, so an unverified id could send a request to a shard that does not
+    /// exist.
     fn ask_for_trade_in(&mut self, exchange: &ExchangeTickets) -> Result<(), Rejection> {
         if exchange.from.home() != self.shard {
             self.ask_one(exchange.from.home(), Step::TradeIn(Box::new(exchange.clone())))?;
@@ -154,8 +156,8 @@ impl Ledger {
         self.orders.insert(order);
     }
 
-    /// Records the payments of an exchange's new order (the old tickets' money and any surcharge), and reports the order in the feed as
-    /// held, committed and paid, like an ordinary sale.
+    /// Records the payments of an exchange's new order (the old tickets' money and any surcharge), and reports the
+    /// order in the feed as held, committed and paid, like an ordinary sale.
     fn pay_exchange_order(&mut self, exchange: &ExchangeTickets, now: Timestamp) {
         let (order, settlement) = (exchange.reference(), exchange.settlement());
         let till = exchange.way.map(|way| way.method(exchange.clerk.0));
@@ -208,10 +210,11 @@ impl ExchangeTickets {
 
     /// Computes the ticket type, price, discount and store credit of each seat in the new order of an exchange.
     ///
-    /// Credit is applied seat by seat. Example: with two seats of €50, a credit of €70 pays for the first seat and for €20 of the second.
+    /// Credit is applied seat by seat. Example: with two seats of €50, a credit of €70 pays for the first seat and for
+    /// €20 of the second.
     ///
-    /// If the clerk charges less than the list price, the difference is stored as a discount. Example: €45 for a €50 seat gives a discount
-    /// of €5.
+    /// If the clerk charges less than the list price, the difference is stored as a discount. Example: €45 for a €50
+    /// seat gives a discount of €5.
     fn seat_prices(&self, plan: Option<&EventPlan>, held: &[HeldLeg], version: u16) -> Vec<SeatPrice> {
         let mut left = self.settlement().credit;
         let free = self.complimentary.filter(|_| version >= version::LINE_TERMS);

@@ -1,5 +1,6 @@
-//! The part of a ticket exchange that changes the old order. First, the money that will pay for the new order is set aside from the old
-//! order's payment. Then the old tickets go through an ordinary refund, which gives the buyer any money that is left.
+//! The part of a ticket exchange that changes the old order. First, the money that will pay for the new order is set
+//! aside from the old order's payment. Then the old tickets go through an ordinary refund, which gives the buyer any
+//! money that is left.
 
 use super::{CarriedLoss, ExchangeLink, ExchangeTickets, TicketValue};
 use crate::credit::Credit;
@@ -16,13 +17,15 @@ use crate::{Money, PlaceMask};
 
 /// The number of payment parts that an order must still be able to create after some of its tickets were exchanged.
 ///
-/// Each partial refund or exchange splits a numbered part off the order's payment, and an order can have only a limited number of parts.
-/// This reserve leaves room to exchange the remaining tickets, and to record what the payment provider reports later.
+/// Each partial refund or exchange splits a numbered part off the order's payment, and an order can have only a limited
+/// number of parts. This reserve leaves room to exchange the remaining tickets, and to record what the payment provider
+/// reports later.
 const PART_NUMBERS_RESERVED: usize = 4;
 
 impl Ledger {
-    /// The value of an order's tickets in an exchange. Partial refunds for which the buyer gave up no ticket are deducted. Example: a
-    /// ticket cost €50 and the buyer has already got €20 back, so the ticket is worth €30. The order must be in this shard.
+    /// The value of an order's tickets in an exchange. Partial refunds for which the buyer gave up no ticket are
+    /// deducted. Example: a ticket cost €50 and the buyer has already got €20 back, so the ticket is worth €30. The
+    /// order must be in this shard.
     ///
     /// # Errors
     /// A ticket is not valid, the buyer's bank has taken back money of the order, or the order's payment is suspended.
@@ -53,8 +56,8 @@ impl Ledger {
         })
     }
 
-    /// The box office payment method, such as cash, that all payments in `sources` have in common. `None` if they used different methods,
-    /// or if any of them was not made at the box office.
+    /// The box office payment method, such as cash, that all payments in `sources` have in common. `None` if they used
+    /// different methods, or if any of them was not made at the box office.
     fn common_way(&self, sources: Vec<(AttemptKey, Money)>) -> Option<OfficeWay> {
         let used = sources.into_iter().filter(|(_, amount)| amount.is_positive());
         let mut ways = used.map(|(key, _)| self.payments.get(key)?.office_way());
@@ -75,11 +78,11 @@ impl Ledger {
         }
     }
 
-    /// Checks in a dry run that the old order of an exchange can give up its tickets. Returns the copy of the ledger on which the dry run
-    /// was made.
+    /// Checks in a dry run that the old order of an exchange can give up its tickets. Returns the copy of the ledger on
+    /// which the dry run was made.
     ///
-    /// The result stays valid until the exchange commits, and `invariants` verifies this. The result depends only on the order's tickets,
-    /// amounts and disputes, which cannot change meanwhile:
+    /// The result stays valid until the exchange commits, and `invariants` verifies this. The result depends only on
+    /// the order's tickets, amounts and disputes, which cannot change meanwhile:
     ///
     /// - Messages and timers do not change them in a paid order.
     /// - The order's lock refuses commands and other transaction steps.

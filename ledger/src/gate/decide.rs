@@ -1,5 +1,5 @@
-//! The rules that decide whether a scanned ticket admits its holder. The decision depends only on the ticket's recorded data, so an on-site
-//! server (relay) at the venue reaches the same result as the cluster.
+//! The rules that decide whether a scanned ticket admits its holder. The decision depends only on the ticket's recorded
+//! data, so an on-site server (relay) at the venue reaches the same result as the cluster.
 
 use crate::scan::*;
 
@@ -13,8 +13,9 @@ pub struct Question {
     pub is_offline: bool,
     /// Whether people who have left may come in again.
     pub re_entry: bool,
-    /// The event day to which this scan belongs, if the ticket allows one entry per day; see [`Scan::period`]. Scans on other days then do
-    /// not count as earlier entries. They can still be recognized as duplicates, and can still be undone.
+    /// The event day to which this scan belongs, if the ticket allows one entry per day; see [`Scan::period`]. Scans on
+    /// other days then do not count as earlier entries. They can still be recognized as duplicates, and can still be
+    /// undone.
     pub period: Option<Period>,
 }
 
@@ -25,14 +26,15 @@ pub enum Effect {
     Record(Movement),
     /// The given recorded scan is marked as undone, so that later decisions ignore it.
     Undo(RecordedScan),
-    /// A door has undone the scan with this id before the scan itself has arrived. If that scan arrives later, it does not count.
+    /// A door has undone the scan with this id before the scan itself has arrived. If that scan arrives later, it does
+    /// not count.
     Preclude(ScanId),
 }
 
 /// Decides whether a scan of a ticket admits the visitor, and how the ticket's recorded scans change.
 ///
-/// `scans` are the ticket's earlier scans, oldest first. `refusal` is set if the ticket or its code is not valid, and contains the result
-/// to report. `describe` returns the door name and the time of an earlier scan.
+/// `scans` are the ticket's earlier scans, oldest first. `refusal` is set if the ticket or its code is not valid, and
+/// contains the result to report. `describe` returns the door name and the time of an earlier scan.
 pub fn decide(
     question: &Question,
     refusal: Option<ScanResult>,

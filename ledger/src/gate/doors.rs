@@ -11,8 +11,8 @@ use crate::text::Text;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Door {
     pub name: Text,
-    /// Number of entries through this door. It includes clashes: people whom an offline scanner let in although their ticket should have
-    /// been refused.
+    /// Number of entries through this door. It includes clashes: people whom an offline scanner let in although their
+    /// ticket should have been refused.
     pub entered: u32,
     pub left: u32,
     pub clashes: u32,
@@ -45,8 +45,8 @@ impl EventDoors {
         u32::try_from(inside).unwrap_or(0)
     }
 
-    /// The net number of people who came in during `period`: entries minus exits, but at least 0. Scans are counted per minute, and a
-    /// minute is included if it begins within `period`.
+    /// The net number of people who came in during `period`: entries minus exits, but at least 0. Scans are counted per
+    /// minute, and a minute is included if it begins within `period`.
     pub fn people_in_during(&self, period: Period) -> u32 {
         let sum = |by_minute: &BTreeMap<u32, u32>| {
             let is_within = |minute: u32| period.contains(Timestamp(u64::from(minute) * 60_000));
@@ -77,7 +77,8 @@ impl EventDoors {
         Some(DoorNo(at as u8))
     }
 
-    /// Adds a scan to its door's counts and to the counts per minute. If the scan is marked as undone, it is subtracted instead.
+    /// Adds a scan to its door's counts and to the counts per minute. If the scan is marked as undone, it is subtracted
+    /// instead.
     fn count(&mut self, scan: &RecordedScan, has_areas: bool) {
         // An exit can be from before the event had areas.
         let change = |count: &mut u32| {
@@ -123,8 +124,8 @@ impl DoorTable {
         events.iter().map(|(event, doors)| (*event, doors))
     }
 
-    /// Returns the number of the event's door with this name. An unknown door is added first. Returns `None` if the door is unknown and the
-    /// event already has the maximum number of doors.
+    /// Returns the number of the event's door with this name. An unknown door is added first. Returns `None` if the
+    /// door is unknown and the event already has the maximum number of doors.
     pub(super) fn number_of(&mut self, event: EventId, name: &Text) -> Option<DoorNo> {
         self.0.entry(event).or_default().number_of(name)
     }

@@ -9,8 +9,8 @@ use crate::scan::ImportedTicket;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Handles [`Command::ImportTickets`](crate::Command::ImportTickets): adds or updates tickets of another system, and keeps
-    /// their scans.
+    /// Handles [`Command::ImportTickets`](crate::Command::ImportTickets): adds or updates tickets of another system,
+    /// and keeps their scans.
     pub(crate) fn import_tickets(&mut self, event: EventId, tickets: &[ImportedTicket]) -> Outcome {
         if !self.events.contains_key(&event) {
             return Err(Rejection::EventUnknown);

@@ -1,8 +1,8 @@
-//! Tickets that another ticketing system has sold, for example before the organizer switched to Usher. Doors admit them like Usher's own
-//! tickets.
+//! Tickets that another ticketing system has sold, for example before the organizer switched to Usher. Doors admit them
+//! like Usher's own tickets.
 //!
-//! Imported tickets occupy no seats in the ledger, so the event's plan keeps their places out of the sale. The details of these tickets
-//! are stored encrypted.
+//! Imported tickets occupy no seats in the ledger, so the event's plan keeps their places out of the sale. The details
+//! of these tickets are stored encrypted.
 
 use std::collections::BTreeMap;
 
@@ -30,8 +30,8 @@ struct Count {
 }
 
 impl ImportedTickets {
-    /// The estimated memory use of one imported ticket, in bytes, not counting its scans. `details` is the length of the ticket's encrypted
-    /// details.
+    /// The estimated memory use of one imported ticket, in bytes, not counting its scans. `details` is the length of
+    /// the ticket's encrypted details.
     pub fn bytes_of(details: usize) -> usize {
         details + 200
     }
@@ -50,7 +50,8 @@ impl ImportedTickets {
         self.records.range(all).map(|(_, record)| record)
     }
 
-    /// Iterates over the imported tickets in the order of their event id and ticket id, beginning at the pair of ids `first`.
+    /// Iterates over the imported tickets in the order of their event id and ticket id, beginning at the pair of ids
+    /// `first`.
     pub fn starting_at(&self, first: (EventId, TicketId)) -> impl Iterator<Item = &ImportedRecord> + '_ {
         self.records.range(first..).map(|(_, record)| record)
     }
@@ -76,8 +77,8 @@ impl ImportedTickets {
         }
     }
 
-    /// Records a scan of an imported ticket. A recorded scan with the same id is replaced; otherwise the scan is appended with
-    /// [`add_scan`].
+    /// Records a scan of an imported ticket. A recorded scan with the same id is replaced; otherwise the scan is
+    /// appended with [`add_scan`].
     pub(super) fn record_scan(&mut self, event: EventId, ticket: TicketId, scan: RecordedScan) {
         let Some(record) = self.records.get_mut(&(event, ticket)) else {
             return;

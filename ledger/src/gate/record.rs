@@ -10,8 +10,8 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// Handles [`Command::RecordScans`](crate::Command::RecordScans): decides and records a door's scans, and returns the result
-    /// of each.
+    /// Handles [`Command::RecordScans`](crate::Command::RecordScans): decides and records a door's scans, and returns
+    /// the result of each.
     pub(crate) fn record_scans(&mut self, command: &RecordScans) -> Outcome {
         if !self.events.contains_key(&command.event) {
             return Err(Rejection::EventUnknown);

@@ -1,4 +1,5 @@
-//! Renewal of a ticket's QR code, for example because the code was copied. The new code makes all earlier codes of the ticket invalid.
+//! Renewal of a ticket's QR code, for example because the code was copied. The new code makes all earlier codes of the
+//! ticket invalid.
 
 use crate::change::Change;
 use crate::ids::*;
@@ -8,7 +9,8 @@ use crate::shard_generation;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Handles [`Command::RenewTicket`](crate::Command::RenewTicket): gives a ticket a new code, if it still has the revision `from`.
+    /// Handles [`Command::RenewTicket`](crate::Command::RenewTicket): gives a ticket a new code, if it still has the
+    /// revision `from`.
     pub(crate) fn renew_ticket(&mut self, id: TicketId, from: u16) -> Outcome {
         let ticket = self.tickets().get(id).ok_or(Rejection::TicketUnknown)?;
         if ticket.state == TicketState::Void {

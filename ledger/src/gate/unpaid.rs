@@ -1,7 +1,7 @@
 //! Valid tickets whose money has gone back to the buyer by a chargeback or by a refund in the provider's dashboard.
 //!
-//! The order's shard derives this, and the ticket's shard does not know it. The decision about a scan therefore does not depend on it: the
-//! node that receives the scan looks it up in its own replica.
+//! The order's shard derives this, and the ticket's shard does not know it. The decision about a scan therefore does
+//! not depend on it: the node that receives the scan looks it up in its own replica.
 
 use crate::ids::{EventId, TicketId};
 use crate::orders::Order;
@@ -30,8 +30,8 @@ impl Ledger {
         parts.any(|(_, part)| part.amount.is_positive() && is_lost(part))
     }
 
-    /// The valid tickets of an order for which the organizer has nothing left. Free tickets, and those for which store credit has paid, are
-    /// not among them.
+    /// The valid tickets of an order for which the organizer has nothing left. Free tickets, and those for which store
+    /// credit has paid, are not among them.
     pub fn unpaid_tickets(&self, order: &Order) -> Vec<TicketId> {
         if !self.has_lost_its_money(order) {
             return Vec::new();

@@ -7,8 +7,8 @@ use crate::outcome::Rejection;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Called after the prices of a held order's seats were recalculated. The new prices do not yet take store credit into account, so this
-    /// hook applies the order's store credit again.
+    /// Called after the prices of a held order's seats were recalculated. The new prices do not yet take store credit
+    /// into account, so this hook applies the order's store credit again.
     pub(crate) fn on_prices_changed(&mut self, id: OrderId) {
         self.spend_credit_again(id);
     }
@@ -21,11 +21,11 @@ impl Ledger {
         self.check_voucher_seats(earlier, open)
     }
 
-    /// Called after a new order has replaced the unpaid order `earlier`. The new order inherits the sales source and any pending bank
-    /// transfer.
+    /// Called after a new order has replaced the unpaid order `earlier`. The new order inherits the sales source and
+    /// any pending bank transfer.
     ///
-    /// Store credit that was applied to `earlier` has already gone back to the buyer's balance. It is applied to the new order in only two
-    /// cases:
+    /// Store credit that was applied to `earlier` has already gone back to the buyer's balance. It is applied to the
+    /// new order in only two cases:
     ///
     /// - A clerk has changed a box office reservation, and the new order contains tickets.
     /// - A buyer has changed only the extras of an order.
@@ -50,8 +50,8 @@ impl Ledger {
         }
     }
 
-    /// Checks that giving an order to another buyer does not exceed the usage limit of the order's promo code for that buyer. Uses only the
-    /// counts that this shard knows.
+    /// Checks that giving an order to another buyer does not exceed the usage limit of the order's promo code for that
+    /// buyer. Uses only the counts that this shard knows.
     pub(crate) fn check_buyer_change(&self, order: &Order, buyer: BuyerId) -> Result<(), Rejection> {
         let limit = self.shared_code_limit(order, buyer);
         match limit.map(|limit| self.quota_left(order.event, &[limit])) {
@@ -60,13 +60,15 @@ impl Ledger {
         }
     }
 
-    /// Checks the new buyer's promo code limit like [`Self::check_buyer_change`], but asks the shard that keeps the count.
+    /// Checks the new buyer's promo code limit like [`Self::check_buyer_change`], but asks the shard that keeps the
+    /// count.
     pub(crate) fn confirm_buyer_change(&mut self, order: &Order, buyer: BuyerId) -> Result<(), Rejection> {
         self.check_voucher_limit(order, order.voucher_tickets(), buyer)
     }
 
-    /// Called after an order has ended unpaid and was removed. Gives its store credit back to the buyer, and stops counting it among the
-    /// orders that await a bank transfer. An expired box office reservation is kept, so that a clerk can renew it.
+    /// Called after an order has ended unpaid and was removed. Gives its store credit back to the buyer, and stops
+    /// counting it among the orders that await a bank transfer. An expired box office reservation is kept, so that a
+    /// clerk can renew it.
     pub(crate) fn on_order_closed(&mut self, order: &Order, why: CloseReason, now: Timestamp) {
         self.release_credit(order);
         self.charge_transfer_budget(order, why, now);

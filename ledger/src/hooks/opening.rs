@@ -8,8 +8,8 @@ use crate::outcome::Rejection;
 use crate::state::Ledger;
 use crate::vouchers::Redemption;
 
-/// The special rights with which a new order is opened: those of the box office, and those that a promo code grants. Most orders have
-/// neither.
+/// The special rights with which a new order is opened: those of the box office, and those that a promo code grants.
+/// Most orders have neither.
 pub(crate) struct Privileges {
     office: Option<OfficeOrder>,
     voucher: Option<Redemption>,
@@ -20,8 +20,8 @@ impl Privileges {
         self.office.is_some() || self.voucher.is_some()
     }
 
-    /// The blocked seats that this order may take, among those that it requests. A box office order may take all of them. An order with a
-    /// promo code may take the seats that are set aside for that code.
+    /// The blocked seats that this order may take, among those that it requests. A box office order may take all of
+    /// them. An order with a promo code may take the seats that are set aside for that code.
     pub(crate) fn unblocked(&self, want: &Want) -> Vec<SeatNo> {
         match (want, &self.office, &self.voucher) {
             (Want::Seats { seats, .. }, Some(_), _) => seats.as_slice().to_vec(),
@@ -35,10 +35,12 @@ impl Privileges {
         self.office.as_ref()
     }
 
-    /// Decides whether an order may be opened although the event is not on sale. `why` is the rejection that an ordinary order gets.
+    /// Decides whether an order may be opened although the event is not on sale. `why` is the rejection that an
+    /// ordinary order gets.
     ///
     /// - `Ok(false)`: a box office order is allowed without a further check, unless the event is cancelled.
-    /// - `Ok(true)`: an order with a promo code before the sale opens is allowed if [`Self::check_presale`] also passes.
+    /// - `Ok(true)`: an order with a promo code before the sale opens is allowed if [`Self::check_presale`] also
+    ///   passes.
     /// - `Err(why)`: all other orders are rejected.
     pub(crate) fn check_outside_sale(&self, plan: &EventPlan, why: Rejection) -> Result<bool, Rejection> {
         match (&self.office, &self.voucher) {
@@ -48,8 +50,8 @@ impl Privileges {
         }
     }
 
-    /// Checks that the order's promo code gives access to `section`, an area that can only be bought with a code. The code must also have
-    /// enough uses left for the order.
+    /// Checks that the order's promo code gives access to `section`, an area that can only be bought with a code. The
+    /// code must also have enough uses left for the order.
     pub(crate) fn check_unlocks(
         &self,
         plan: &EventPlan,
@@ -81,8 +83,8 @@ impl Ledger {
         }
     }
 
-    /// Checks whether a box office order may be opened, and returns the terms that apply to it. A box office order needs no queue pass, and
-    /// is exempt from the limits for buyers. Returns `None` for all other orders.
+    /// Checks whether a box office order may be opened, and returns the terms that apply to it. A box office order
+    /// needs no queue pass, and is exempt from the limits for buyers. Returns `None` for all other orders.
     pub(crate) fn special_terms(
         &self,
         plan: &EventPlan,
@@ -94,10 +96,11 @@ impl Ledger {
         privileges.office().map(admit).transpose()
     }
 
-    /// Asks how many more tickets can be bought with a new order's promo code, if another shard counts the code's uses. The answer is
-    /// stored in `privileges`.
+    /// Asks how many more tickets can be bought with a new order's promo code, if another shard counts the code's uses.
+    /// The answer is stored in `privileges`.
     ///
-    /// Returns `true` if another shard has answered. The caller must then check the order again with the updated number.
+    /// Returns `true` if another shard has answered. The caller must then check the order again with the updated
+    /// number.
     pub(crate) fn confirm_privileges(
         &mut self,
         open: &OpenOrder,
@@ -110,8 +113,8 @@ impl Ledger {
         }
     }
 
-    /// Refuses a buyer's order for seats in a section that is reserved for the waiting list, unless the order's promo code unlocks those
-    /// seats.
+    /// Refuses a buyer's order for seats in a section that is reserved for the waiting list, unless the order's promo
+    /// code unlocks those seats.
     pub(crate) fn check_reserved_sections(
         &self,
         plan: &EventPlan,
@@ -121,8 +124,9 @@ impl Ledger {
         self.check_standby_seats(plan, open, privileges.voucher.as_ref())
     }
 
-    /// Called before a new order holds its seats. Unblocks the requested seats that the order may take because it comes from the box office
-    /// or has a promo code for them. Seats that the order then does not hold are blocked again at the end of the command.
+    /// Called before a new order holds its seats. Unblocks the requested seats that the order may take because it comes
+    /// from the box office or has a promo code for them. Seats that the order then does not hold are blocked again at
+    /// the end of the command.
     pub(crate) fn before_seats_held(&mut self, open: &OpenOrder, privileges: &Privileges) -> Result<(), Rejection> {
         if privileges.office.is_some() {
             self.unblock_requested_seats(open.event, &open.legs);
@@ -133,8 +137,9 @@ impl Ledger {
         }
     }
 
-    /// The earlier box office reservation that a clerk changes or renews by opening this new order. `None` if the new order is not a box
-    /// office order, or continues no reservation. The new order needs no queue pass to take over the seats of that reservation.
+    /// The earlier box office reservation that a clerk changes or renews by opening this new order. `None` if the new
+    /// order is not a box office order, or continues no reservation. The new order needs no queue pass to take over the
+    /// seats of that reservation.
     pub(crate) fn continued_without_pass<'a>(
         &'a self,
         open: &OpenOrder,

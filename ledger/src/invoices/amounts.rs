@@ -1,5 +1,5 @@
-//! Amounts of invoices and their corrections (credit notes). From cluster version 5 on, an order's invoices minus its corrections equal the
-//! amount that the journal has posted for the order.
+//! Amounts of invoices and their corrections (credit notes). From cluster version 5 on, an order's invoices minus its
+//! corrections equal the amount that the journal has posted for the order.
 
 use probes::planted;
 
@@ -12,9 +12,9 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Invoice {
-    /// The invoice to which a correction (credit note) belongs, and the amount by which the correction reduces that invoice. If the
-    /// correction stores no exact amount, the amount is the price of the returned tickets less the fee. Example: a ticket of 50 that is
-    /// returned with a fee of 10% gives 45.
+    /// The invoice to which a correction (credit note) belongs, and the amount by which the correction reduces that
+    /// invoice. If the correction stores no exact amount, the amount is the price of the returned tickets less the fee.
+    /// Example: a ticket of 50 that is returned with a fee of 10% gives 45.
     pub fn corrected(&self, order: &Order, correction: &Correction) -> ExactAmount {
         correction.exact.unwrap_or_else(|| {
             let mut invoices = self.seats().into_iter();
@@ -29,8 +29,8 @@ impl Invoice {
         })
     }
 
-    /// The amount that is left of each of an order's invoices after its first `corrections` corrections. Example: an invoice of 100 with
-    /// corrections of 20 and 30 has 80 left after the first one.
+    /// The amount that is left of each of an order's invoices after its first `corrections` corrections. Example: an
+    /// invoice of 100 with corrections of 20 and 30 has 80 left after the first one.
     pub fn remainders(&self, order: &Order, corrections: usize) -> Vec<Money> {
         let total = |seats| order.prices_of(seats).map(|seat| seat.price).sum();
         let mut left: Vec<Money> = self.seats().into_iter().map(total).collect();
@@ -51,12 +51,12 @@ impl Invoice {
 impl Ledger {
     /// Adjusts an order's corrections (credit notes) so that its invoices minus their corrections equal `invoiced`.
     ///
-    /// The corrections from index `first` on were added by the current command. Each of them is reduced to the amount that was actually
-    /// refunded, and gets a document number unless that amount is 0. Additional corrections are issued for money that was refunded without
-    /// a return of tickets.
+    /// The corrections from index `first` on were added by the current command. Each of them is reduced to the amount
+    /// that was actually refunded, and gets a document number unless that amount is 0. Additional corrections are
+    /// issued for money that was refunded without a return of tickets.
     ///
-    /// Example: a ticket costs 50, and 20 of it were refunded earlier with a correction of 20. The return of the ticket refunds only the
-    /// remaining 30, so its correction states 30.
+    /// Example: a ticket costs 50, and 20 of it were refunded earlier with a correction of 20. The return of the ticket
+    /// refunds only the remaining 30, so its correction states 30.
     pub(crate) fn settle_corrections(&mut self, id: OrderId, first: usize, invoiced: Money) {
         let now = self.clock.now;
         let order = self.orders.get_mut(&id);
@@ -113,9 +113,11 @@ impl Ledger {
         order.set_corrections(corrections);
     }
 
-    /// Invoices up to `rise` again, so that an order's documents state `invoiced`. The newest correction is reversed first.
+    /// Invoices up to `rise` again, so that an order's documents state `invoiced`. The newest correction is reversed
+    /// first.
     ///
-    /// Example: a refund of 30 in the provider's dashboard has a correction of 30, and then fails. The tickets have their money again.
+    /// Example: a refund of 30 in the provider's dashboard has a correction of 30, and then fails. The tickets have
+    /// their money again.
     pub(crate) fn reverse_corrections(&mut self, id: OrderId, invoiced: Money, rise: Money) {
         let now = self.clock.now;
         let order = self.orders.get_mut(&id);

@@ -1,4 +1,5 @@
-//! Invoices. An order stores the numbers, dates and amounts of its documents; their texts and tax are computed outside of the ledger.
+//! Invoices. An order stores the numbers, dates and amounts of its documents; their texts and tax are computed outside
+//! of the ledger.
 
 mod amounts;
 mod invoice;

@@ -1,14 +1,14 @@
 //! Gapless numbering of invoices and corrections (credit notes).
 //!
-//! An invoice is numbered in the log entry in which its order is paid, because the order can then no longer end unpaid. A correction is
-//! numbered in the log entry in which tickets are returned. In each home shard, an event has one number series for invoices and one for
-//! corrections, and the same again for test orders.
+//! An invoice is numbered in the log entry in which its order is paid, because the order can then no longer end unpaid.
+//! A correction is numbered in the log entry in which tickets are returned. In each home shard, an event has one number
+//! series for invoices and one for corrections, and the same again for test orders.
 //!
-//! Snapshots do not store the last used numbers, which are recomputed from the paid orders. This works because paid orders are archived and
-//! restored only together with their whole event.
+//! Snapshots do not store the last used numbers, which are recomputed from the paid orders. This works because paid
+//! orders are archived and restored only together with their whole event.
 //!
-//! No document is issued for an amount of 0. The amount of a correction is known only at the end of its command, so from cluster version 6
-//! on [`Ledger::settle_corrections`] numbers the correction.
+//! No document is issued for an amount of 0. The amount of a correction is known only at the end of its command, so
+//! from cluster version 6 on [`Ledger::settle_corrections`] numbers the correction.
 
 use probes::planted;
 
@@ -35,8 +35,8 @@ impl Order {
         Some(invoice).filter(|invoice| invoice.issued.exists())
     }
 
-    /// Whether one of the corrections (credit notes) has an amount but no document number yet. This can be `true` only while a command is
-    /// being applied.
+    /// Whether one of the corrections (credit notes) has an amount but no document number yet. This can be `true` only
+    /// while a command is being applied.
     pub(crate) fn has_unsettled_correction(&self) -> bool {
         self.invoice().is_some_and(|invoice| {
             let mut corrections = invoice.corrections.iter();
@@ -64,10 +64,12 @@ impl Ledger {
         planted!(InvoiceNumberSkipped => series.invoices += u32::from(id.0.is_multiple_of(8)));
     }
 
-    /// Adds corrections (credit notes) to an order's invoices after tickets were returned. `places` selects the returned tickets, and
-    /// `None` selects all remaining tickets of the order. Tickets that cost nothing need no correction.
+    /// Adds corrections (credit notes) to an order's invoices after tickets were returned. `places` selects the
+    /// returned tickets, and `None` selects all remaining tickets of the order. Tickets that cost nothing need no
+    /// correction.
     ///
-    /// `kept_share` is the part of the price that the organizer keeps as a fee, in hundredths of a percent; see [`Correction::kept_share`].
+    /// `kept_share` is the part of the price that the organizer keeps as a fee, in hundredths of a percent; see
+    /// [`Correction::kept_share`].
     pub(crate) fn correct_invoice(&mut self, id: OrderId, places: Option<PlaceMask>, kept_share: u16) {
         let now = self.clock.now;
         let Some(order) = self.orders.get_mut(&id) else {
@@ -105,8 +107,8 @@ impl Ledger {
         order.set_corrections(corrections);
     }
 
-    /// Issues an additional invoice after tickets were moved to other seats. It is for the order's last `seats` places, which are the new
-    /// seats.
+    /// Issues an additional invoice after tickets were moved to other seats. It is for the order's last `seats` places,
+    /// which are the new seats.
     pub(crate) fn issue_further_invoice(&mut self, id: OrderId, seats: u16) {
         let now = self.clock.now;
         let Some(order) = self.orders.get_mut(&id) else {
@@ -139,8 +141,8 @@ impl Ledger {
         order.set_further_invoices(further);
     }
 
-    /// Updates an event's counters of invoice and correction numbers when the order `id` is restored from a snapshot. Each counter is
-    /// raised to at least the number that the order has, so that no number is issued twice.
+    /// Updates an event's counters of invoice and correction numbers when the order `id` is restored from a snapshot.
+    /// Each counter is raised to at least the number that the order has, so that no number is issued twice.
     pub(crate) fn count_invoice(&mut self, id: OrderId) {
         if let Some(order) = self.orders.get(&id)
             && let Some(invoice) = order.invoice()
@@ -154,7 +156,8 @@ impl Ledger {
         }
     }
 
-    /// The highest invoice number and the highest correction number that this shard has issued for an event, without test orders.
+    /// The highest invoice number and the highest correction number that this shard has issued for an event, without
+    /// test orders.
     pub fn last_invoices(&self, event: EventId) -> [u32; 2] {
         self.series_lengths(event, false)
     }

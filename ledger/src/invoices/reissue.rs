@@ -7,8 +7,8 @@ use crate::outcome::{Outcome, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Handles [`Command::ReissueInvoices`](crate::Command::ReissueInvoices): cancels an order's invoices that have an amount
-    /// left, and issues them for a new recipient.
+    /// Handles [`Command::ReissueInvoices`](crate::Command::ReissueInvoices): cancels an order's invoices that have an
+    /// amount left, and issues them for a new recipient.
     pub(crate) fn reissue_invoices(&mut self, id: OrderId, recipient: u8) -> Outcome {
         let order = self.paid_order(id)?;
         let mut invoice = order.invoice().ok_or(Rejection::OrderInvalid)?;

@@ -40,11 +40,13 @@ pub struct BookedItem {
 pub struct BookedPayment {
     /// Number of the payment or part in its order; see [`Attempt::number`](crate::payments::Attempt::number).
     pub number: u8,
-    /// The amount of the payment. If a part of a payment was refunded or retained, that part has its own entry and is not included here.
-    /// Example: after a refund of 30 from a payment of 100, the two entries have the amounts 70 and 30.
+    /// The amount of the payment. If a part of a payment was refunded or retained, that part has its own entry and is
+    /// not included here. Example: after a refund of 30 from a payment of 100, the two entries have the amounts 70
+    /// and 30.
     pub amount: Money,
-    /// The payment's state, in a simplified form that does not change when a call to the payment provider is retried. A refund is
-    /// `Refunding` until it succeeds or first fails. After a failure, it stays `RefundFailed` while it is being retried.
+    /// The payment's state, in a simplified form that does not change when a call to the payment provider is retried. A
+    /// refund is `Refunding` until it succeeds or first fails. After a failure, it stays `RefundFailed` while it is
+    /// being retried.
     pub state: AttemptState,
     /// The provider's id of the payment, or the [`Till`](crate::payments::Till) that has taken it.
     pub reference: PaymentRef,

@@ -29,8 +29,8 @@ impl Ledger {
         }
     }
 
-    /// Writes a paid order to the change feed after a change that affects neither its payments nor its postings, such as a reissued
-    /// invoice.
+    /// Writes a paid order to the change feed after a change that affects neither its payments nor its postings, such
+    /// as a reissued invoice.
     pub(crate) fn report_documents(&mut self, id: OrderId) {
         if let Some(order) = self.orders.get(&id) {
             let (postings, payments) = (self.postings(order).len(), self.booked_payments(order));
@@ -57,8 +57,8 @@ impl Ledger {
         payments.collect()
     }
 
-    /// Writes a paid order to the change feed after a change. Before the change, the order had `earlier_postings` postings and the payments
-    /// `before`.
+    /// Writes a paid order to the change feed after a change. Before the change, the order had `earlier_postings`
+    /// postings and the payments `before`.
     pub(super) fn report_booking(&mut self, id: OrderId, earlier_postings: usize, before: &[BookedPayment]) {
         let order = self.orders.get(&id);
         let Some(order) = order.filter(|_| self.version >= version::BOOKINGS) else {

@@ -4,7 +4,8 @@ use crate::command::{Command, MovedPrice};
 use crate::ids::BuyerId;
 use crate::payments::Till;
 
-/// The person who has sent a command, and the id of their request. Both are stored in the postings that the command causes.
+/// The person who has sent a command, and the id of their request. Both are stored in the postings that the command
+/// causes.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Cause {
     pub(crate) by: Option<BuyerId>,

@@ -1,8 +1,8 @@
 //! Derivation of journal postings from the current state of a paid order.
 //!
-//! An order that has not changed since it was paid stores no postings, so its postings are derived whenever they are needed. An order that
-//! has changed stores its postings, because its current state does not show when each change happened. For such an order, the derived
-//! postings only supply the totals that the stored postings must add up to.
+//! An order that has not changed since it was paid stores no postings, so its postings are derived whenever they are
+//! needed. An order that has changed stores its postings, because its current state does not show when each change
+//! happened. For such an order, the derived postings only supply the totals that the stored postings must add up to.
 
 use probes::planted;
 
@@ -38,8 +38,8 @@ impl Occasion {
 }
 
 impl Flow {
-    /// Builds a journal posting of `amount` minor units, with the posting kind and the two accounts that `self` specifies. A negative
-    /// amount gives a reversal, in which the debited and the credited account are swapped.
+    /// Builds a journal posting of `amount` minor units, with the posting kind and the two accounts that `self`
+    /// specifies. A negative amount gives a reversal, in which the debited and the credited account are swapped.
     pub(super) fn posting(self, order: &Order, amount: i128, at: Timestamp, seats: PlaceMask) -> Posting {
         let is_reversal = amount < 0;
         let (debit, credit) = if is_reversal {
@@ -76,8 +76,8 @@ impl Attempt {
 }
 
 impl Derived<'_> {
-    /// Adds a posting, unless `amount` is 0. `accounts` are the debited and the credited account, and `occasion` has the time and the
-    /// tickets.
+    /// Adds a posting, unless `amount` is 0. `accounts` are the debited and the credited account, and `occasion` has
+    /// the time and the tickets.
     fn add(&mut self, kind: PostingKind, accounts: [Account; 2], amount: Money, occasion: Occasion) {
         let [debit, credit] = accounts;
         let flow = Flow { kind, debit, credit };
@@ -87,8 +87,8 @@ impl Derived<'_> {
         }
     }
 
-    /// Adds the postings for the refund of a payment attempt: one posting for each stage that the refund has reached, such as becoming due
-    /// and being paid out. Adds nothing if the attempt has no refund.
+    /// Adds the postings for the refund of a payment attempt: one posting for each stage that the refund has reached,
+    /// such as becoming due and being paid out. Adds nothing if the attempt has no refund.
     fn add_refund(&mut self, attempt: &Attempt) {
         use Account::{Owed, PendingRefunds, Provider, Sales};
         use AttemptState as State;
@@ -234,11 +234,11 @@ impl Ledger {
     }
 }
 
-/// The time at which an order was paid. This is normally the time of the order's invoice, because a refund overwrites the time that is
-/// stored in the payment.
+/// The time at which an order was paid. This is normally the time of the order's invoice, because a refund overwrites
+/// the time that is stored in the payment.
 ///
-/// An order that was paid below cluster version 4 has no invoice. The payment's time is then used or, after a refund, the time at which the
-/// order was opened.
+/// An order that was paid below cluster version 4 has no invoice. The payment's time is then used or, after a refund,
+/// the time at which the order was opened.
 fn paid_at(order: &Order, own: Option<&Attempt>) -> Timestamp {
     let invoice = order.invoice_issued();
     match own {

@@ -1,5 +1,6 @@
-//! The journal's totals for each event, and its indexes of the orders that have till postings, debts, disputes or granted credit. They are computed from
-//! the postings, and are rebuilt when a ledger is restored. The outcome of a command never depends on them.
+//! The journal's totals for each event, and its indexes of the orders that have till postings, debts, disputes or
+//! granted credit. They are computed from the postings, and are rebuilt when a ledger is restored. The outcome of a
+//! command never depends on them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -27,8 +28,8 @@ pub(super) struct EventTotals {
     pub(super) refundable: i128,
 }
 
-/// One order's contribution to the journal's index. The index has the totals of the postings, and lists the orders that have till postings,
-/// debts or chargebacks.
+/// One order's contribution to the journal's index. The index has the totals of the postings, and lists the orders that
+/// have till postings, debts or chargebacks.
 pub(super) struct Entry {
     pub(super) event: EventId,
     pub(super) order: OrderId,

@@ -9,9 +9,10 @@
 //! | `totals` | sums of postings |
 //! | `index`, `queries` | totals by event, and indexes of tills, debts and disputes |
 //!
-//! An order that has not changed since it was paid stores no postings; they are derived from its state. The postings are stored when the
-//! order first changes. For each change, the journal compares the derived totals before and after, and appends postings for the difference.
-//! Command handlers therefore never write postings, and stored postings never change.
+//! An order that has not changed since it was paid stores no postings; they are derived from its state. The postings
+//! are stored when the order first changes. For each change, the journal compares the derived totals before and after,
+//! and appends postings for the difference. Command handlers therefore never write postings, and stored postings never
+//! change.
 //!
 //! Below cluster version 5, no postings are stored, because replicas of older releases must have the same state.
 //!

@@ -23,8 +23,8 @@ impl Ledger {
         Some(&self.journal.index.events.get(&event)?.totals)
     }
 
-    /// The money that would be refunded if an event were cancelled now. Example: orders have paid 500, of which 50 were refunded, so the
-    /// result is 450.
+    /// The money that would be refunded if an event were cancelled now. Example: orders have paid 500, of which 50 were
+    /// refunded, so the result is 450.
     pub fn refundable(&self, event: EventId) -> Money {
         let event = self.journal.index.events.get(&event);
         event.map_or(Money::ZERO, |event| super::totals::unsigned(event.refundable))
@@ -51,8 +51,8 @@ impl Ledger {
         keys.filter_map(|(_, order)| self.order(*order))
     }
 
-    /// The times within `period` at which a till has taken or paid money, each with its order, oldest first. `after` is the last entry of
-    /// the previous page.
+    /// The times within `period` at which a till has taken or paid money, each with its order, oldest first. `after` is
+    /// the last entry of the previous page.
     pub fn till_movements(
         &self,
         period: Range<Timestamp>,
@@ -92,8 +92,9 @@ impl Ledger {
         }
     }
 
-    /// Subtracts an order from the journal's totals and from the sales figures, because the order is about to change. `derived` are the
-    /// postings that are computed from the order's state. They are used if the order has no stored postings.
+    /// Subtracts an order from the journal's totals and from the sales figures, because the order is about to change.
+    /// `derived` are the postings that are computed from the order's state. They are used if the order has no stored
+    /// postings.
     pub(super) fn uncount_order(&mut self, id: OrderId, derived: &[Posting]) {
         if let Some(order) = self.orders.get(&id) {
             let postings = self.journal.stored.get(&id).map_or(derived, Vec::as_slice);
@@ -112,7 +113,8 @@ impl Ledger {
         self.journal.index.events.remove(&event);
     }
 
-    /// Adds all paid orders to the journal's totals and to the sales figures, after the ledger was restored from a snapshot.
+    /// Adds all paid orders to the journal's totals and to the sales figures, after the ledger was restored from a
+    /// snapshot.
     pub(crate) fn count_orders(&mut self) {
         let paid = |order: &Order| order.was_paid().then_some(order.id);
         for order in self.orders.find_some(usize::MAX, paid) {

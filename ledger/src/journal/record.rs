@@ -1,7 +1,8 @@
 //! Recording of postings.
 //!
-//! A handler calls [`Ledger::begin_posting`] before it changes the payments, tickets or credit of a paid order. At the end of the
-//! command, [`Ledger::finish_postings`] appends the difference. An invariant detects a change without that call.
+//! A handler calls [`Ledger::begin_posting`] before it changes the payments, tickets or credit of a paid order. At the
+//! end of the command, [`Ledger::finish_postings`] appends the difference. An invariant detects a change without that
+//! call.
 
 use std::borrow::Cow;
 
@@ -46,7 +47,8 @@ impl Ledger {
         if let Some(order) = self.orders.get(&id)
             && self.version >= version::JOURNAL
         {
-            // Without a payment, the state has no time of the sale. The time of an earlier payment changes with its refund.
+            // Without a payment, the state has no time of the sale. The time of an earlier payment changes with its
+            // refund.
             let has_credit = order.credit().is_some();
             let has_refund = || self.payments.of_order(order).any(|(_, it)| it.is_returned());
             if has_credit || order.attempts > 1 && has_refund() {
@@ -59,8 +61,8 @@ impl Ledger {
         self.report_booking(id, 0, &[]);
     }
 
-    /// Saves the state of a paid order before the present command changes it, so that the difference can be posted. The call has no effect
-    /// for an order that was never paid, or whose state this command has already saved.
+    /// Saves the state of a paid order before the present command changes it, so that the difference can be posted. The
+    /// call has no effect for an order that was never paid, or whose state this command has already saved.
     pub(crate) fn begin_posting(&mut self, id: OrderId) {
         let Some(order) = self.orders.get(&id).filter(|order| order.was_paid()) else {
             return;
@@ -79,8 +81,8 @@ impl Ledger {
         self.journal.open.push(before);
     }
 
-    /// Appends the postings for all changes that the present command has made to paid orders. The invoice corrections that the command has
-    /// issued then get the amounts that were posted.
+    /// Appends the postings for all changes that the present command has made to paid orders. The invoice corrections
+    /// that the command has issued then get the amounts that were posted.
     pub(crate) fn finish_postings(&mut self, cause: Cause) {
         for before in std::mem::take(&mut self.journal.open) {
             let id = before.order;
@@ -119,8 +121,8 @@ impl Ledger {
         }
     }
 
-    /// The postings that have to be appended so that an order's totals change from those of `before` to those of `after`. Example: if its
-    /// refunds have risen from 30 to 50, the result has a refund of 20.
+    /// The postings that have to be appended so that an order's totals change from those of `before` to those of
+    /// `after`. Example: if its refunds have risen from 30 to 50, the result has a refund of 20.
     fn difference(&self, order: &Order, before: &Before, after: &[Posting], cause: Cause) -> Vec<Posting> {
         let valid = order.valid_places();
         let posting = |(flow, amount): (Flow, i128)| {
@@ -146,7 +148,8 @@ impl Ledger {
         changes.into_iter().map(posting).collect()
     }
 
-    /// The postings that the changes made so far would add to an order at the end of the command. A dry run uses them as a preview.
+    /// The postings that the changes made so far would add to an order at the end of the command. A dry run uses them
+    /// as a preview.
     pub(crate) fn pending_postings(&self, id: OrderId, cause: Cause) -> Vec<Posting> {
         let before = self.journal.open.iter().find(|open| open.order == id);
         let Some((before, order)) = before.zip(self.orders.get(&id)) else {
@@ -155,10 +158,11 @@ impl Ledger {
         self.difference(order, before, &self.derive_postings(order), cause)
     }
 
-    /// Migration for the upgrade to the cluster version `JOURNAL`: stores the postings of all orders that have an unfinished refund.
+    /// Migration for the upgrade to the cluster version `JOURNAL`: stores the postings of all orders that have an
+    /// unfinished refund.
     ///
-    /// Postings that are not stored are computed from the order's present state. Without this migration, each retry of a refund would
-    /// change the time of the refund's posting.
+    /// Postings that are not stored are computed from the order's present state. Without this migration, each retry of
+    /// a refund would change the time of the refund's posting.
     pub(crate) fn store_unfinished_postings(&mut self, version: u16) {
         if self.version >= version::JOURNAL || version < version::JOURNAL {
             return;
@@ -170,8 +174,8 @@ impl Ledger {
         self.journal.stored.extend(derived);
     }
 
-    /// Checks the journal for consistency, and returns the first order whose stored postings have other totals than the postings derived
-    /// from the order's current state. Returns `None` if there is no such order.
+    /// Checks the journal for consistency, and returns the first order whose stored postings have other totals than the
+    /// postings derived from the order's current state. Returns `None` if there is no such order.
     pub(crate) fn first_unposted_change(&self) -> Option<OrderId> {
         let differs = |(id, stored): &(&OrderId, &Vec<Posting>)| {
             self.orders.get(id).is_none_or(|order| {

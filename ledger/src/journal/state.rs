@@ -10,8 +10,8 @@ use crate::ids::OrderId;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Journal {
-    /// The complete list of postings for each order whose postings are stored. For an order without an entry here, the postings are derived
-    /// from the order's state.
+    /// The complete list of postings for each order whose postings are stored. For an order without an entry here, the
+    /// postings are derived from the order's state.
     pub(crate) stored: BTreeMap<OrderId, Vec<Posting>>,
     /// The earlier state of each order that the present command changes. The list is empty between commands.
     pub(crate) open: Vec<Before>,

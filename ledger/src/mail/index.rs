@@ -12,8 +12,8 @@ pub(crate) struct MailIndex {
     pub(crate) refused: BTreeSet<(EventId, OrderId)>,
 }
 
-/// Index of the orders about which an email is due: their slots in the order table, grouped by event. An event without such orders has no
-/// entry.
+/// Index of the orders about which an email is due: their slots in the order table, grouped by event. An event without
+/// such orders has no entry.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DueIndex(BTreeMap<EventId, BTreeSet<u32>>);
 

@@ -1,7 +1,7 @@
 //! Scheduling of emails about orders, and recording of their delivery.
 //!
-//! A due email is part of its order's state, so a change of the leader cannot lose it. A worker on the leader sends it and
-//! records the result. If the leader changes in between, the email is sent again, with the same `Message-ID`.
+//! A due email is part of its order's state, so a change of the leader cannot lose it. A worker on the leader sends it
+//! and records the result. If the leader changes in between, the email is sent again, with the same `Message-ID`.
 
 use probes::planted;
 
@@ -14,8 +14,8 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// Schedules an email about an order. The new email replaces any email about this order that has not been sent yet. If the order is
-    /// paid, the new email covers the reasons of both.
+    /// Schedules an email about an order. The new email replaces any email about this order that has not been sent yet.
+    /// If the order is paid, the new email covers the reasons of both.
     pub(crate) fn schedule_mail(&mut self, id: OrderId, reason: MailReason) {
         if self.version < version::ORDERS_MAILED {
             return;
@@ -74,7 +74,8 @@ impl Ledger {
         }
     }
 
-    /// Handles [`Command::SendTickets`](crate::Command::SendTickets): schedules another email with the tickets of a paid order.
+    /// Handles [`Command::SendTickets`](crate::Command::SendTickets): schedules another email with the tickets of a
+    /// paid order.
     pub(crate) fn send_tickets(&mut self, id: OrderId) -> Outcome {
         let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
         if order.state() != OrderState::Paid {
@@ -84,8 +85,8 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// Handles [`Command::RecordMails`](crate::Command::RecordMails): marks due emails as sent or undeliverable, and ignores
-    /// outdated results.
+    /// Handles [`Command::RecordMails`](crate::Command::RecordMails): marks due emails as sent or undeliverable, and
+    /// ignores outdated results.
     pub(crate) fn record_mails(&mut self, results: &[MailResult]) -> Outcome {
         for result in results {
             let Some(slot) = self.orders.find(&result.order) else {
@@ -110,8 +111,8 @@ impl Ledger {
         Ok(Acceptance::Acknowledged)
     }
 
-    /// The orders about which an email is due, except orders of events that are being archived. Their sequence is unspecified, so the
-    /// ledger's replicated decisions must not depend on it.
+    /// The orders about which an email is due, except orders of events that are being archived. Their sequence is
+    /// unspecified, so the ledger's replicated decisions must not depend on it.
     pub fn mails_due(&self) -> impl Iterator<Item = (&Order, MailReason)> {
         let events = self.events_with_mails_due();
         events.flat_map(|event| self.mails_due_of(event))
@@ -122,8 +123,8 @@ impl Ledger {
         self.mail_index.due.events()
     }
 
-    /// The orders of one event about which an email is due; see [`Self::mails_due`]. Empty while the event is being archived or the shard
-    /// is being repaired.
+    /// The orders of one event about which an email is due; see [`Self::mails_due`]. Empty while the event is being
+    /// archived or the shard is being repaired.
     pub fn mails_due_of(&self, event: EventId) -> impl Iterator<Item = (&Order, MailReason)> {
         let is_withheld = self.closed_since.is_some() || self.archive.is_sealed(event);
         let slots = (!is_withheld).then(|| self.mail_index.due.of_event(event));

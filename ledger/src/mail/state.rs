@@ -27,9 +27,9 @@ pub enum MailReason {
 }
 
 impl MailReason {
-    /// Combines the reason of an unsent email (`self`) with a `new` reason, so that one email covers both. For example, a refund and a
-    /// change of the event combine to `RefundAndChange`. A request to send the tickets again does not replace such a reason, because every
-    /// email about an order contains the order's valid tickets.
+    /// Combines the reason of an unsent email (`self`) with a `new` reason, so that one email covers both. For example,
+    /// a refund and a change of the event combine to `RefundAndChange`. A request to send the tickets again does not
+    /// replace such a reason, because every email about an order contains the order's valid tickets.
     pub(crate) fn with(self, new: Self) -> Self {
         match (self, new) {
             // A reservation was paid before its notice was sent.
@@ -69,8 +69,8 @@ impl MailReason {
     }
 }
 
-/// Sequence number of the latest email about an order. A delivery result with another number belongs to an earlier email and is ignored.
-/// The number is 0 below cluster version 4.
+/// Sequence number of the latest email about an order. A delivery result with another number belongs to an earlier
+/// email and is ignored. The number is 0 below cluster version 4.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct MailNumber(pub u8);
 
@@ -88,9 +88,11 @@ impl Hash for MailNumber {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct MailResult {
     pub order: OrderId,
-    /// The reason for which the email was sent. If the order now has a different reason, a newer email is due, and this result is ignored.
+    /// The reason for which the email was sent. If the order now has a different reason, a newer email is due, and this
+    /// result is ignored.
     pub reason: MailReason,
-    /// The sequence number of the email that was sent. If the order now has a different number, this result is outdated and is ignored.
+    /// The sequence number of the email that was sent. If the order now has a different number, this result is outdated
+    /// and is ignored.
     pub number: MailNumber,
     pub is_sent: bool,
 }

@@ -25,8 +25,9 @@ impl Inboxes {
         self.last.insert(from, last);
     }
 
-    /// Records that a batch of `count` messages has arrived from the shard `from`. The messages are numbered consecutively from `first`.
-    /// Returns how many messages at the start of the batch were already received earlier. The caller must skip these and apply the rest.
+    /// Records that a batch of `count` messages has arrived from the shard `from`. The messages are numbered
+    /// consecutively from `first`. Returns how many messages at the start of the batch were already received earlier.
+    /// The caller must skip these and apply the rest.
     pub(crate) fn accept(&mut self, from: ShardId, first: u64, count: usize) -> Result<usize, Rejection> {
         let last = self.last(from);
         if first > last + 1 {

@@ -1,4 +1,5 @@
-//! Handlers for messages that ask this shard to hold, pin or sell a leg. Each handler sends its answer to the order's home shard.
+//! Handlers for messages that ask this shard to hold, pin or sell a leg. Each handler sends its answer to the order's
+//! home shard.
 
 use probes::planted;
 
@@ -33,8 +34,9 @@ impl Ledger {
         self.answer(leg, answer);
     }
 
-    /// Handles [`Message::Sell`]: marks a leg's seats as sold, and sends their tickets to the order's home shard. The leg is still pinned
-    /// at this point, because only the home shard unpins legs, and it has already committed the order.
+    /// Handles [`Message::Sell`]: marks a leg's seats as sold, and sends their tickets to the order's home shard. The
+    /// leg is still pinned at this point, because only the home shard unpins legs, and it has already committed the
+    /// order.
     pub(crate) fn sell_leg(&mut self, leg: LegKey, now: Timestamp) {
         if let Ok(tickets) = self.seats.sell(leg, now, &mut self.tickets, &mut self.due) {
             self.answer(leg, Message::LegSold { leg, tickets });

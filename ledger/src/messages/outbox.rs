@@ -1,5 +1,5 @@
-//! The outbox: messages to other shards that those shards have not acknowledged yet. The outbox is replicated, so a new leader of the
-//! sending shard continues to deliver the messages.
+//! The outbox: messages to other shards that those shards have not acknowledged yet. The outbox is replicated, so a new
+//! leader of the sending shard continues to deliver the messages.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -50,8 +50,8 @@ impl Outbox {
         self.messages.iter()
     }
 
-    /// Reads up to `limit` messages from the outbox, starting at the sequence number `number`. Returns the sequence number of the first
-    /// message that was read, and the messages.
+    /// Reads up to `limit` messages from the outbox, starting at the sequence number `number`. Returns the sequence
+    /// number of the first message that was read, and the messages.
     pub fn from(&self, number: u64, limit: usize) -> (u64, impl Iterator<Item = &Message> + '_) {
         let skipped = number.saturating_sub(self.first).min(self.messages.len() as u64);
         (
@@ -90,15 +90,15 @@ impl Outboxes {
         self.boxes.insert(to, outbox);
     }
 
-    /// Adds a message to the outbox for its receiver. This function never refuses a message. Outboxes stay bounded because the shard
-    /// rejects new orders while an outbox is too full.
+    /// Adds a message to the outbox for its receiver. This function never refuses a message. Outboxes stay bounded
+    /// because the shard rejects new orders while an outbox is too full.
     pub(crate) fn send(&mut self, to: ShardId, message: Message) {
         self.boxes.entry(to).or_default().messages.push_back(message);
     }
 
-    /// Rebuilds the outbox for the shard `to` after a shard was repaired. The messages up to number `received` are removed, because they
-    /// have arrived. Later messages are removed if `kept` returns `false` for them. The remaining messages get new numbers in the range of
-    /// the shard generation `epoch`.
+    /// Rebuilds the outbox for the shard `to` after a shard was repaired. The messages up to number `received` are
+    /// removed, because they have arrived. Later messages are removed if `kept` returns `false` for them. The remaining
+    /// messages get new numbers in the range of the shard generation `epoch`.
     pub(crate) fn restart(&mut self, to: ShardId, epoch: u8, received: u64, kept: fn(&Message) -> bool) {
         let before = self.boxes.entry(to).or_default();
         let next = rebase(received, shard_generation::of(before.first)) + 1;

@@ -1,5 +1,5 @@
-//! Admission checks for box office orders. These orders can be opened even if the public sale is closed. They are exempt from the limits
-//! per buyer, and can hold blocked seats.
+//! Admission checks for box office orders. These orders can be opened even if the public sale is closed. They are
+//! exempt from the limits per buyer, and can hold blocked seats.
 
 use crate::buyers::BuyerKey;
 use crate::command::{LegWant, OfficeOrder, OpenOrder, Want};
@@ -49,7 +49,8 @@ impl Ledger {
         }
     }
 
-    /// Unblocks the seats that a box office request names, because the box office can sell seats that are not on public sale.
+    /// Unblocks the seats that a box office request names, because the box office can sell seats that are not on public
+    /// sale.
     pub(crate) fn unblock_requested_seats(&mut self, event: EventId, legs: &[LegWant]) {
         for leg in legs {
             if let Want::Seats { section, seats } = &leg.want {

@@ -1,7 +1,9 @@
-//! Payment by bank transfer at the checkout: the buyer's short hold becomes a reservation that lasts until the money is due (ADR 0139).
+//! Payment by bank transfer at the checkout: the buyer's short hold becomes a reservation that lasts until the money is
+//! due (ADR 0139).
 //!
-//! The reservation expires, is renewed and is paid in the same way as a reservation made at the box office. The order still counts towards
-//! its buyer's purchase limits. Its price can no longer change, because the buyer may already have sent the money.
+//! The reservation expires, is renewed and is paid in the same way as a reservation made at the box office. The order
+//! still counts towards its buyer's purchase limits. Its price can no longer change, because the buyer may already have
+//! sent the money.
 
 use probes::planted;
 
@@ -18,8 +20,8 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// Handles [`Command::ChooseBankTransfer`](crate::Command::ChooseBankTransfer): turns a hold into a reservation that waits
-    /// for a bank transfer.
+    /// Handles [`Command::ChooseBankTransfer`](crate::Command::ChooseBankTransfer): turns a hold into a reservation
+    /// that waits for a bank transfer.
     pub(crate) fn choose_bank_transfer(
         &mut self,
         id: OrderId,
@@ -72,12 +74,12 @@ impl Ledger {
         Ok(Acceptance::OrderHeld { until, legs })
     }
 
-    /// Checks that a held order can be paid by bank transfer. Returns the number of seats that the order would add to the event's unpaid
-    /// bank transfers, and the event's limit for such seats.
+    /// Checks that a held order can be paid by bank transfer. Returns the number of seats that the order would add to
+    /// the event's unpaid bank transfers, and the event's limit for such seats.
     ///
     /// # Errors
-    /// The event or the order does not allow a bank transfer, the buyer has had a cooldown, or the buyer has used up their budget for
-    /// unpaid transfers (`transfer_budget.rs`).
+    /// The event or the order does not allow a bank transfer, the buyer has had a cooldown, or the buyer has used up
+    /// their budget for unpaid transfers (`transfer_budget.rs`).
     pub fn check_bank_transfer(&self, order: &Order) -> Result<(u16, u32), Rejection> {
         let (event, buyer) = (order.event, order.buyer);
         let plan = &self.events.get(&event).ok_or(Rejection::EventUnknown)?.plan;
@@ -93,9 +95,9 @@ impl Ledger {
         Ok((order.admission_count(plan).max(1), terms.unpaid_seats_max))
     }
 
-    /// Marks the new order `id` as payable by bank transfer if the order `earlier`, which it replaces, was to be paid that way. This is
-    /// used when the box office replaces an order. The new order's seats do not count towards the event's limit on seats that wait for a
-    /// bank transfer.
+    /// Marks the new order `id` as payable by bank transfer if the order `earlier`, which it replaces, was to be paid
+    /// that way. This is used when the box office replaces an order. The new order's seats do not count towards the
+    /// event's limit on seats that wait for a bank transfer.
     pub(crate) fn keep_bank_transfer(&mut self, id: OrderId, earlier: &Order) {
         if earlier.is_by_bank_transfer()
             && let Some(order) = self.orders.get_mut(&id)

@@ -1,5 +1,5 @@
-//! Table of expired reservations. Each is stored as it was just before it expired. An expired reservation no longer holds seats or store
-//! credit, and does not count towards purchase limits or the uses of a promo code.
+//! Table of expired reservations. Each is stored as it was just before it expired. An expired reservation no longer
+//! holds seats or store credit, and does not count towards purchase limits or the uses of a promo code.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -29,8 +29,8 @@ impl ExpiredReservations {
         self.by_id.values()
     }
 
-    /// Remembers an expired reservation. If its event then has more than `EXPIRED_RESERVATIONS_PER_EVENT_MAX` expired reservations, the
-    /// reservation with the earliest deadline is forgotten.
+    /// Remembers an expired reservation. If its event then has more than `EXPIRED_RESERVATIONS_PER_EVENT_MAX` expired
+    /// reservations, the reservation with the earliest deadline is forgotten.
     pub(crate) fn insert(&mut self, order: Order) {
         self.remove(order.id);
         let of_event = self.by_event.entry(order.event).or_default();

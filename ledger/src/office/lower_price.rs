@@ -9,8 +9,8 @@ use crate::version;
 use crate::{Money, PlaceMask};
 
 impl Ledger {
-    /// Handles [`Command::LowerPrice`](crate::Command::LowerPrice). The seats share the discount in proportion to their prices. Example:
-    /// seats of 60 and 40 cost 54 and 36 if the order is lowered to 90.
+    /// Handles [`Command::LowerPrice`](crate::Command::LowerPrice). The seats share the discount in proportion to their
+    /// prices. Example: seats of 60 and 40 cost 54 and 36 if the order is lowered to 90.
     pub(crate) fn lower_price(&mut self, id: OrderId, from: Money, to: Money) -> Outcome {
         if self.version < version::REFUND_FACTS {
             return Err(Rejection::VersionOld);

@@ -1,5 +1,5 @@
-//! The box office: its orders, splitting and renewal of reservations, bank transfers at the checkout, refunds and payouts, and seats for
-//! the waiting list.
+//! The box office: its orders, splitting and renewal of reservations, bank transfers at the checkout, refunds and
+//! payouts, and seats for the waiting list.
 
 mod admit;
 mod bank_transfer;

@@ -48,9 +48,9 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// Makes a refund for the order `id` by calling the closure `refund`. Money that the buyer had paid at a till cannot be refunded
-    /// online, so it becomes a debt. If `clerk` is given, these new debts are recorded as paid out by that clerk at once. The order's older
-    /// debts stay unpaid.
+    /// Makes a refund for the order `id` by calling the closure `refund`. Money that the buyer had paid at a till
+    /// cannot be refunded online, so it becomes a debt. If `clerk` is given, these new debts are recorded as paid out
+    /// by that clerk at once. The order's older debts stay unpaid.
     pub(crate) fn with_payout<R>(
         &mut self,
         id: OrderId,

@@ -1,5 +1,5 @@
-//! Refunds that a clerk makes for an order. A clerk can refund tickets less a fee, an arbitrary amount, or store credit that the buyer got
-//! for tickets of the order.
+//! Refunds that a clerk makes for an order. A clerk can refund tickets less a fee, an arbitrary amount, or store credit
+//! that the buyer got for tickets of the order.
 
 use super::commands::{OfficeRefund, RefundScope};
 use crate::ids::*;
@@ -12,8 +12,8 @@ use crate::state::Ledger;
 use crate::version;
 use crate::{Money, PlaceMask};
 
-/// The highest amount that a clerk can refund for an order, for each kind of refund. Refunds of store credit are also limited by the
-/// buyer's balance.
+/// The highest amount that a clerk can refund for an order, for each kind of refund. Refunds of store credit are also
+/// limited by the buyer's balance.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RefundLimits {
     pub amount: Money,
@@ -22,9 +22,9 @@ pub struct RefundLimits {
 }
 
 impl RefundScope {
-    /// Whether this refund request has already been carried out, so that it is only a repetition. A request for an amount is a repetition
-    /// if the amount matches `postings`, the sums that the earlier refund has posted to the journal. A request to refund tickets is a
-    /// repetition if all of these tickets are already void.
+    /// Whether this refund request has already been carried out, so that it is only a repetition. A request for an
+    /// amount is a repetition if the amount matches `postings`, the sums that the earlier refund has posted to the
+    /// journal. A request to refund tickets is a repetition if all of these tickets are already void.
     fn has_caused(&self, order: &Order, postings: &Totals) -> bool {
         let [refunded, withdrawn] = match *self {
             Self::Tickets { ref tickets, .. } => {
@@ -48,7 +48,8 @@ fn check_amount(amount: Money, max: Money) -> Result<(), Rejection> {
 }
 
 impl Ledger {
-    /// Handles [`Command::OfficeRefund`](crate::Command::OfficeRefund): makes a clerk's refund, unless the request is a repetition.
+    /// Handles [`Command::OfficeRefund`](crate::Command::OfficeRefund): makes a clerk's refund, unless the request is a
+    /// repetition.
     pub(crate) fn office_refund(&mut self, refund: &OfficeRefund) -> Outcome {
         if self.plan_refund(refund)?.is_some() {
             self.make_refund(refund)?;
@@ -82,8 +83,8 @@ impl Ledger {
         }
     }
 
-    /// Checks a clerk's refund, and makes it as a dry run in a copy of the ledger. Returns that copy, or `None` if the request repeats a
-    /// refund that was already made.
+    /// Checks a clerk's refund, and makes it as a dry run in a copy of the ledger. Returns that copy, or `None` if the
+    /// request repeats a refund that was already made.
     fn plan_refund(&self, refund: &OfficeRefund) -> Result<Option<Self>, Rejection> {
         let order = self.paid_order(refund.order)?;
         let earlier = self.postings_of_request(order.id, refund.request);
@@ -179,8 +180,8 @@ impl Ledger {
         outcome.map(drop)
     }
 
-    /// Asks the payment provider to retry the permanently failed refunds of the tickets at `places`. A retry can succeed, for example,
-    /// after the organizer has added money to their account at the provider.
+    /// Asks the payment provider to retry the permanently failed refunds of the tickets at `places`. A retry can
+    /// succeed, for example, after the organizer has added money to their account at the provider.
     fn retry_debts(&mut self, id: OrderId, places: PlaceMask) {
         let order = self.orders.get(&id);
         let debts = order.map(|order| self.failed_debts(order, places));
@@ -189,8 +190,8 @@ impl Ledger {
         }
     }
 
-    /// The debts of an order that arose when the provider's refund of the tickets at `places` failed permanently. From cluster version 7
-    /// on, an empty `places` selects the failed refunds of plain amounts, which belong to no ticket.
+    /// The debts of an order that arose when the provider's refund of the tickets at `places` failed permanently. From
+    /// cluster version 7 on, an empty `places` selects the failed refunds of plain amounts, which belong to no ticket.
     fn failed_debts(&self, order: &Order, places: PlaceMask) -> Vec<AttemptKey> {
         let is_named = |seats: PlaceMask| match places {
             PlaceMask::NONE => seats.is_empty() && self.version >= version::SUSPENSIONS,
@@ -215,7 +216,8 @@ impl Ledger {
         online.filter(has_failed).collect()
     }
 
-    /// Refunds up to `amount` from an order's payments that are in the state `source`. Returns the amount refunded, in minor units.
+    /// Refunds up to `amount` from an order's payments that are in the state `source`. Returns the amount refunded, in
+    /// minor units.
     fn refund_from(
         &mut self,
         id: OrderId,
@@ -240,11 +242,11 @@ impl Ledger {
         Ok(amount - left)
     }
 
-    /// Offsets store credit that a clerk has withdrawn against refunds that the organizer made earlier in the payment provider's dashboard.
-    /// Without this, those refunds would also be deducted from later refunds of tickets.
+    /// Offsets store credit that a clerk has withdrawn against refunds that the organizer made earlier in the payment
+    /// provider's dashboard. Without this, those refunds would also be deducted from later refunds of tickets.
     ///
-    /// Example: an organizer refunds 30 in the dashboard, and then withdraws a credit of 50. The 30 now count as a payout of that credit,
-    /// so a later refund of tickets is no longer lowered by 30.
+    /// Example: an organizer refunds 30 in the dashboard, and then withdraws a credit of 50. The 30 now count as a
+    /// payout of that credit, so a later refund of tickets is no longer lowered by 30.
     ///
     /// Below cluster version 6, amounts that a clerk has refunded in Usher are offset too.
     fn cover_advance(&mut self, id: OrderId, withdrawn: Money) {

@@ -1,8 +1,9 @@
 //! Expiry and renewal of box office reservations (ADR 0113).
 //!
-//! A bank transfer can arrive weeks after the reservation's deadline. The shard therefore keeps a record of each reservation that ends
-//! unpaid, unless it was cancelled. The record stays until the reservation is renewed or its event is removed from the shard. A renewal
-//! opens a new order that replaces the expired reservation (`reservations.rs`).
+//! A bank transfer can arrive weeks after the reservation's deadline. The shard therefore keeps a record of each
+//! reservation that ends unpaid, unless it was cancelled. The record stays until the reservation is renewed or its
+//! event is removed from the shard. A renewal opens a new order that replaces the expired reservation
+//! (`reservations.rs`).
 
 use crate::Money;
 use crate::command::{CloseReason, OpenOrder};
@@ -13,8 +14,8 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// The expired reservation `id`, as it was just before it expired. `None` if there is no such reservation, or if a repeated request has
-    /// since opened a new order with the same id.
+    /// The expired reservation `id`, as it was just before it expired. `None` if there is no such reservation, or if a
+    /// repeated request has since opened a new order with the same id.
     pub fn expired_reservation(&self, id: OrderId) -> Option<&Order> {
         let expired = self.expired_reservations.get(id)?;
         self.orders.get(&id).is_none().then_some(expired)
@@ -31,8 +32,8 @@ impl Ledger {
         self.expired_reservation(open.instead_of.filter(|_| open.has_tickets())?)
     }
 
-    /// Stores an order that has just been closed among the expired reservations, so that it can be renewed if its customer pays late. This
-    /// applies only to a reservation that has expired or whose payment has failed.
+    /// Stores an order that has just been closed among the expired reservations, so that it can be renewed if its
+    /// customer pays late. This applies only to a reservation that has expired or whose payment has failed.
     pub(crate) fn keep_expired(&mut self, order: &Order, why: CloseReason, now: Timestamp) {
         if !order.is_reservation() || self.version < version::RESERVATIONS_RENEWED {
             return;
@@ -69,8 +70,9 @@ impl Ledger {
         }
     }
 
-    /// Removes the expired reservation `id`, because another order takes its place. Returns `false` if there is no such reservation. The
-    /// reservation is remembered as a closed order from `now` on, so that a repeated request for it is recognized.
+    /// Removes the expired reservation `id`, because another order takes its place. Returns `false` if there is no such
+    /// reservation. The reservation is remembered as a closed order from `now` on, so that a repeated request for it is
+    /// recognized.
     pub(crate) fn close_expired(&mut self, id: OrderId, now: Timestamp) -> bool {
         let Some(order) = self.expired_reservations.remove(id) else {
             return false;

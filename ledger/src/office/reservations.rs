@@ -1,7 +1,8 @@
 //! Box office reservations: their ticket types, changes of their deadline, and moves to other events (ADR 0113).
 //!
-//! One log entry holds the seats and sets the ticket types and complimentary tickets, so a reservation has the agreed price from the start.
-//! To change its tickets, the box office replaces the reservation with a new order (`orders/replace.rs`).
+//! One log entry holds the seats and sets the ticket types and complimentary tickets, so a reservation has the agreed
+//! price from the start. To change its tickets, the box office replaces the reservation with a new order
+//! (`orders/replace.rs`).
 
 use crate::command::{CloseReason, OfficeOrder, OpenOrder, VoucherCode};
 use crate::events::EventPlan;
@@ -14,7 +15,8 @@ use crate::version;
 use crate::vouchers::VoucherUse;
 
 impl Ledger {
-    /// Handles [`Command::ExtendOrder`](crate::Command::ExtendOrder): moves the deadline of a reservation to a later time.
+    /// Handles [`Command::ExtendOrder`](crate::Command::ExtendOrder): moves the deadline of a reservation to a later
+    /// time.
     pub(crate) fn extend_reservation(&mut self, id: OrderId, until: Timestamp, now: Timestamp) -> Outcome {
         let order = self.held_reservation(id, now)?;
         if self.version < version::RESERVATIONS || until > now.plus_ms(OFFICE_HOLD_MS_MAX) {
@@ -31,8 +33,8 @@ impl Ledger {
         Ok(Acceptance::OrderHeld { until, legs })
     }
 
-    /// Handles [`Command::ShortenOrder`](crate::Command::ShortenOrder): moves the deadline of a reservation to an earlier time. The
-    /// deadline is also moved while a payment is in progress, because that payment may still fail.
+    /// Handles [`Command::ShortenOrder`](crate::Command::ShortenOrder): moves the deadline of a reservation to an
+    /// earlier time. The deadline is also moved while a payment is in progress, because that payment may still fail.
     pub(crate) fn shorten_reservation(&mut self, id: OrderId, until: Timestamp, now: Timestamp) -> Outcome {
         if self.version < version::RESERVATIONS_RENEWED {
             return Err(Rejection::VersionOld);
@@ -50,8 +52,8 @@ impl Ledger {
             .ok_or(Rejection::OrderUnknown)
     }
 
-    /// Handles [`Command::HandOverOrder`](crate::Command::HandOverOrder): ends a reservation because the order `successor` at another event
-    /// takes its place. A reservation can be handed over to only one order.
+    /// Handles [`Command::HandOverOrder`](crate::Command::HandOverOrder): ends a reservation because the order
+    /// `successor` at another event takes its place. A reservation can be handed over to only one order.
     pub(crate) fn hand_over_reservation(&mut self, id: OrderId, successor: OrderId, now: Timestamp) -> Outcome {
         if self.version < version::RESERVATIONS_RENEWED {
             return Err(Rejection::VersionOld);
@@ -90,8 +92,9 @@ impl Ledger {
         }
     }
 
-    /// Checks the ticket types and complimentary tickets that the box office has chosen for a new order. If the order replaces or renews a
-    /// reservation, that reservation must have the same event and buyer. The caller must already have validated the order's legs.
+    /// Checks the ticket types and complimentary tickets that the box office has chosen for a new order. If the order
+    /// replaces or renews a reservation, that reservation must have the same event and buyer. The caller must already
+    /// have validated the order's legs.
     pub(super) fn check_reservation(
         &self,
         plan: &EventPlan,
@@ -122,8 +125,8 @@ impl Ledger {
         }
     }
 
-    /// Sets the ticket types, complimentary tickets and prices of a box office order that has just been opened. [`Self::check_reservation`]
-    /// must have accepted these terms.
+    /// Sets the ticket types, complimentary tickets and prices of a box office order that has just been opened.
+    /// [`Self::check_reservation`] must have accepted these terms.
     pub(crate) fn price_reservation(&mut self, id: OrderId, replaced: Option<&Order>, office: &OfficeOrder) {
         if !office.types.is_empty()
             && let Some(order) = self.orders.get_mut(&id)

@@ -1,7 +1,8 @@
 //! Splitting of a box office reservation into two orders, so that another customer can pay for some of its seats (P2).
 //!
-//! The original reservation keeps its id and its store credit. The deadline, ticket types, promo code and agreed prices carry over to both
-//! orders. One log entry frees the seats and holds them again, so no other buyer can take them in between.
+//! The original reservation keeps its id and its store credit. The deadline, ticket types, promo code and agreed prices
+//! carry over to both orders. One log entry frees the seats and holds them again, so no other buyer can take them in
+//! between.
 
 use probes::planted;
 
@@ -98,8 +99,8 @@ impl Ledger {
     }
 }
 
-/// The promo code use for a new order that is split off from `order` with the seats in `part`. It covers those seats of `part` to which the
-/// code applied in `order`. `None` if the code applied to none of these seats.
+/// The promo code use for a new order that is split off from `order` with the seats in `part`. It covers those seats of
+/// `part` to which the code applied in `order`. `None` if the code applied to none of these seats.
 fn voucher_of(order: &Order, part: &Part) -> Option<VoucherUse> {
     let used = order.voucher()?;
     let covered = (0..).zip(&part.places);

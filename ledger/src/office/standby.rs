@@ -1,5 +1,5 @@
-//! Sections that are reserved for an event's waiting list. Only box office orders can hold the available seats of such a section, because
-//! offers to people on the waiting list are made as box office orders.
+//! Sections that are reserved for an event's waiting list. Only box office orders can hold the available seats of such
+//! a section, because offers to people on the waiting list are made as box office orders.
 
 use probes::planted;
 
@@ -29,8 +29,8 @@ impl Ledger {
     }
 }
 
-/// Whether an order requests seats in a section that is reserved for the waiting list. Seats that the order's promo code unlocks do not
-/// count.
+/// Whether an order requests seats in a section that is reserved for the waiting list. Seats that the order's promo
+/// code unlocks do not count.
 fn needs_standby_seats(plan: &EventPlan, open: &OpenOrder, redemption: Option<&Redemption>) -> bool {
     let is_reserved = |section: &SectionNo| plan.rules.standby_sections.contains(section);
     open.legs.iter().any(|leg| match &leg.want {

@@ -3,7 +3,8 @@
 //! The budget has three limits:
 //! - The number of tickets that wait for a transfer is limited by the purchase limit per buyer.
 //! - The number of extras that wait for a transfer is limited separately, by the same number.
-//! - The total time for which the buyer's orders have waited without being paid is limited by the event's payment period (`days_to_pay`).
+//! - The total time for which the buyer's orders have waited without being paid is limited by the event's payment
+//!   period (`days_to_pay`).
 
 use crate::buyers::BuyerKey;
 use crate::command::CloseReason;
@@ -15,30 +16,34 @@ use crate::version;
 
 const DAY_MS: u64 = 86_400_000;
 
-/// How much a buyer has used of their budget for unpaid bank transfers, which limits reserved extras and time spent without paying.
+/// How much a buyer has used of their budget for unpaid bank transfers, which limits reserved extras and time spent
+/// without paying.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TransferUse {
     /// Number of extras in the buyer's orders that wait for a bank transfer.
     pub extras: u32,
-    /// The total time for which the buyer's earlier orders have waited for a bank transfer before they ended unpaid, in milliseconds.
+    /// The total time for which the buyer's earlier orders have waited for a bank transfer before they ended unpaid, in
+    /// milliseconds.
     pub ended_ms: u64,
     /// Age of the buyer's oldest order that still waits for a bank transfer, in milliseconds.
     pub waiting_ms: u64,
 }
 
 impl TransferUse {
-    /// Adds `other` to a buyer's usage of the limits on unpaid bank transfers. `other` is the usage by further orders of the same buyer,
-    /// such as those in another shard.
+    /// Adds `other` to a buyer's usage of the limits on unpaid bank transfers. `other` is the usage by further orders
+    /// of the same buyer, such as those in another shard.
     pub fn add(&mut self, other: Self) {
         self.extras = self.extras.saturating_add(other.extras);
         self.ended_ms = self.ended_ms.saturating_add(other.ended_ms);
         self.waiting_ms = self.waiting_ms.max(other.waiting_ms);
     }
 
-    /// Whether the buyer may pay `order` by bank transfer, given their other transfers that are unpaid. Two limits apply:
-    /// - The total time for which the buyer's orders have waited unpaid must be shorter than the event's payment period.
-    /// - The number of extras that wait for a transfer must not exceed the seat limit per buyer. This limit is checked only if both `order`
-    ///   and another waiting order of the buyer have extras.
+    /// Whether the buyer may pay `order` by bank transfer, given their other transfers that are unpaid. Two limits
+    /// apply:
+    /// - The total time for which the buyer's orders have waited unpaid must be shorter than the event's payment
+    ///   period.
+    /// - The number of extras that wait for a transfer must not exceed the seat limit per buyer. This limit is checked
+    ///   only if both `order` and another waiting order of the buyer have extras.
     pub fn allows(self, order: &Order, plan: &EventPlan) -> bool {
         let (rules, extras) = (&plan.rules, extras_of(order, plan));
         let days = rules.bank_transfer.map_or(0, |it| it.days_to_pay);
@@ -50,16 +55,16 @@ impl TransferUse {
     }
 }
 
-/// Number of an order's extras that count towards the budget for unpaid bank transfers. Donations are not scarce and do not count,
-/// except that an order with only donations counts as one extra.
+/// Number of an order's extras that count towards the budget for unpaid bank transfers. Donations are not scarce and do
+/// not count, except that an order with only donations counts as one extra.
 fn extras_of(order: &Order, plan: &EventPlan) -> u32 {
     let extras = order.places_in_areas(plan, |area| area.kind == AreaKind::Extra);
     u32::from(extras.count()).max((order.admission_count(plan) == 0).into())
 }
 
 impl Ledger {
-    /// How much of a buyer's budget for unpaid bank transfers is used by their orders in this shard. It covers the given event and the
-    /// other nights of its tour.
+    /// How much of a buyer's budget for unpaid bank transfers is used by their orders in this shard. It covers the
+    /// given event and the other nights of its tour.
     pub fn transfer_use(&self, event: EventId, buyer: BuyerId) -> TransferUse {
         let mut used = TransferUse::default();
         if self.version < version::TRANSFER_BUDGETS {
@@ -82,10 +87,11 @@ impl Ledger {
         used
     }
 
-    /// Stops a held order from counting towards its buyer's limit on unpaid bank transfers. When the order ends, the time for which it was
-    /// held is then not counted against the buyer.
+    /// Stops a held order from counting towards its buyer's limit on unpaid bank transfers. When the order ends, the
+    /// time for which it was held is then not counted against the buyer.
     ///
-    /// Use this function when another order takes over the seats of this order. The caller must end this order in the same log entry.
+    /// Use this function when another order takes over the seats of this order. The caller must end this order in the
+    /// same log entry.
     pub(crate) fn exempt_from_transfer_budget(&mut self, id: OrderId) {
         if let Some(order) = self.orders.get(&id).filter(|it| it.is_hold()) {
             let key = (order.event, order.buyer, id);
@@ -93,8 +99,9 @@ impl Ledger {
         }
     }
 
-    /// Charges the duration of an order that has ended without its bank transfer to the buyer's budget for unpaid transfers. Nothing is
-    /// charged if the order was exempted, if its event is cancelled, or if it ended because it lost its seats.
+    /// Charges the duration of an order that has ended without its bank transfer to the buyer's budget for unpaid
+    /// transfers. Nothing is charged if the order was exempted, if its event is cancelled, or if it ended because it
+    /// lost its seats.
     pub(crate) fn charge_transfer_budget(&mut self, order: &Order, why: CloseReason, now: Timestamp) {
         let (event, buyer) = (order.event, order.buyer);
         if self.version < version::TRANSFER_BUDGETS

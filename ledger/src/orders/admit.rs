@@ -103,8 +103,8 @@ impl Ledger {
         })
     }
 
-    /// The id of the sale phase whose waiting room has issued the queue pass in the request `open`. `None` if the request has no pass from
-    /// a sale phase. The request is rejected if that phase is not selling tickets now.
+    /// The id of the sale phase whose waiting room has issued the queue pass in the request `open`. `None` if the
+    /// request has no pass from a sale phase. The request is rejected if that phase is not selling tickets now.
     fn open_phase(&self, open: &OpenOrder, now: Timestamp) -> Result<Option<EventId>, Rejection> {
         let number = QueuePass::phase_of(open.pass);
         if number == 0 {

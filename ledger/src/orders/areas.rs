@@ -1,4 +1,5 @@
-//! Checks that a new order may reserve in the areas that it requests, and functions that tell an order's extras from its admission tickets.
+//! Checks that a new order may reserve in the areas that it requests, and functions that tell an order's extras from
+//! its admission tickets.
 
 use probes::planted;
 
@@ -14,9 +15,10 @@ use crate::version;
 
 /// Checks that a buyer can reserve in the requested areas, and returns the latest deadline that the new order may have.
 ///
-/// An area whose sale has ended is normally refused. There is one exception, so that a buyer can add an extra to their order without losing
-/// a price tier that has ended. If the new order replaces the order `replaced`, it may keep as many places in the area as `replaced` has.
-/// The new order's deadline can then be no later than the deadline of `replaced`.
+/// An area whose sale has ended is normally refused. There is one exception, so that a buyer can add an extra to their
+/// order without losing a price tier that has ended. If the new order replaces the order `replaced`, it may keep as
+/// many places in the area as `replaced` has. The new order's deadline can then be no later than the deadline of
+/// `replaced`.
 pub(super) fn check_areas(
     plan: &EventPlan,
     open: &OpenOrder,
@@ -49,8 +51,8 @@ pub(super) fn check_areas(
 }
 
 impl Order {
-    /// The section and seat number of each place that the order holds so far, including the places of returned tickets. A standing place
-    /// has no seat number.
+    /// The section and seat number of each place that the order holds so far, including the places of returned tickets.
+    /// A standing place has no seat number.
     pub fn held_seats(&self) -> Vec<(SectionNo, Option<SeatNo>)> {
         let mut all = Vec::new();
         for leg in self.held_legs() {
@@ -69,8 +71,8 @@ impl Order {
         legs.map(|leg| leg.count()).sum()
     }
 
-    /// Mask of the order's places that lie in the selected areas. An area is selected if `is_meant` returns `true` for it. The places of
-    /// returned tickets are included.
+    /// Mask of the order's places that lie in the selected areas. An area is selected if `is_meant` returns `true` for
+    /// it. The places of returned tickets are included.
     pub fn places_in_areas(&self, plan: &EventPlan, is_meant: impl Fn(&Area) -> bool) -> PlaceMask {
         let (mut places, mut first) = (PlaceMask::NONE, 0u8);
         for leg in self.legs.iter() {
@@ -93,11 +95,11 @@ impl Order {
 }
 
 impl Ledger {
-    /// Copies the prices and ticket types of the replaced order `earlier` to the new order `id`, if the two orders differ only in their
-    /// extras. Returns whether they were copied.
+    /// Copies the prices and ticket types of the replaced order `earlier` to the new order `id`, if the two orders
+    /// differ only in their extras. Returns whether they were copied.
     ///
-    /// An extra whose quantity has grown gets its present price. Example: the price of parking has risen from 10 to 12, and the buyer adds
-    /// a second parking ticket. Both parking tickets then cost 12.
+    /// An extra whose quantity has grown gets its present price. Example: the price of parking has risen from 10 to 12,
+    /// and the buyer adds a second parking ticket. Both parking tickets then cost 12.
     pub(crate) fn keep_admissions(&mut self, id: OrderId, earlier: &Order) -> bool {
         let state = self
             .events
@@ -130,7 +132,8 @@ impl Ledger {
         order.set_prices(plan, &types, voucher, self.version).is_some()
     }
 
-    /// Number of an order's places that count towards purchase limits: [`Order::admission_count`] with the installed plan of its event.
+    /// Number of an order's places that count towards purchase limits: [`Order::admission_count`] with the installed
+    /// plan of its event.
     pub fn admission_count(&self, order: &Order) -> u16 {
         match self.events.get(&order.event) {
             Some(state) => order.admission_count(&state.plan),
@@ -138,8 +141,8 @@ impl Ledger {
         }
     }
 
-    /// Returns the mask of an order's places that lie in areas for which `is_meant` returns `true`. It looks up the event's plan and calls
-    /// [`Order::places_in_areas`]. The mask is empty if this shard does not have the event.
+    /// Returns the mask of an order's places that lie in areas for which `is_meant` returns `true`. It looks up the
+    /// event's plan and calls [`Order::places_in_areas`]. The mask is empty if this shard does not have the event.
     pub(crate) fn places_in_areas(&self, order: &Order, is_meant: impl Fn(&Area) -> bool) -> PlaceMask {
         let state = self.events.get(&order.event);
         state.map_or(PlaceMask::NONE, |state| order.places_in_areas(&state.plan, is_meant))

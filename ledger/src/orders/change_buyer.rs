@@ -1,8 +1,9 @@
 //! Transfer of a held order to another buyer, in one log entry.
 //!
-//! The old order ends, and a new order gets its seats, deadline, ticket types, prices and promo code. The earlier buyer gets back any store
-//! credit that the order had used, and their turn in the waiting room ends. The seats count against the new buyer's limit. They also keep
-//! counting against the queue pass with which they were reserved (`pass_owner.rs`, P7).
+//! The old order ends, and a new order gets its seats, deadline, ticket types, prices and promo code. The earlier buyer
+//! gets back any store credit that the order had used, and their turn in the waiting room ends. The seats count against
+//! the new buyer's limit. They also keep counting against the queue pass with which they were reserved
+//! (`pass_owner.rs`, P7).
 //!
 //! Cancelling and reserving again would lose these terms, and an offer of the waiting list. The id changes, because
 //! lists, the feed and the people's store assume one buyer for each order. The new order stays in the shard of the
@@ -20,8 +21,8 @@ use crate::quotas::Counter;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Handles [`Command::ChangeBuyer`](crate::Command::ChangeBuyer): ends a held order, and opens one with the same seats for
-    /// another buyer.
+    /// Handles [`Command::ChangeBuyer`](crate::Command::ChangeBuyer): ends a held order, and opens one with the same
+    /// seats for another buyer.
     pub(crate) fn change_buyer(&mut self, change: &ChangeBuyer, now: Timestamp) -> Outcome {
         if let Some(known) = self.orders.get(&change.new_order) {
             probes::reached(probes::Mark::RepeatedCommand);
@@ -64,8 +65,8 @@ impl Ledger {
         Ok(acceptance)
     }
 
-    /// Checks that `buyer` stays within the purchase limits when taking over a held order. Unlike [`Self::check_new_buyer`], it counts the
-    /// buyer's tickets in all shards.
+    /// Checks that `buyer` stays within the purchase limits when taking over a held order. Unlike
+    /// [`Self::check_new_buyer`], it counts the buyer's tickets in all shards.
     fn check_limits_elsewhere(&mut self, order: &Order, buyer: BuyerId) -> Result<(), Rejection> {
         let state = self.events.get(&order.event).ok_or(Rejection::EventUnknown)?;
         let seats = order.admission_count(&state.plan);
@@ -81,7 +82,8 @@ impl Ledger {
         self.confirm_buyer_change(order, buyer)
     }
 
-    /// Checks that the new buyer of an order may have its seats and its promo code. The check uses only the counts that this shard knows.
+    /// Checks that the new buyer of an order may have its seats and its promo code. The check uses only the counts that
+    /// this shard knows.
     ///
     /// # Errors
     /// The new buyer is in a cooldown, or would exceed the seat limit or the promo code's limit.

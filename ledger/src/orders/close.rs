@@ -1,5 +1,5 @@
-//! Closing of unpaid orders. Their seats are freed and stop counting towards the buyer's purchase limit, and the orders are remembered as
-//! closed.
+//! Closing of unpaid orders. Their seats are freed and stop counting towards the buyer's purchase limit, and the orders
+//! are remembered as closed.
 
 use probes::planted;
 
@@ -64,8 +64,8 @@ impl Ledger {
         self.closed.remember(ClosedOrder::new(&order, why, now));
     }
 
-    /// Counts an order that has ended unpaid against its buyer, who gets a cooldown after too many unpaid orders. The order is not counted
-    /// if the buyer had no chance to pay it.
+    /// Counts an order that has ended unpaid against its buyer, who gets a cooldown after too many unpaid orders. The
+    /// order is not counted if the buyer had no chance to pay it.
     fn count_unpaid(&mut self, order: &Order, why: CloseReason, now: Timestamp) {
         let with_payments = self.version >= version::UNCONFIRMED_PAYMENTS_COUNTED;
         // The payment waited for the buyer, and ended without success.
@@ -115,10 +115,11 @@ impl Ledger {
         }
     }
 
-    /// Frees the seats of all legs of an order, sold ones included: in this shard at once, and in other shards by message.
+    /// Frees the seats of all legs of an order, sold ones included: in this shard at once, and in other shards by
+    /// message.
     ///
-    /// A leg in this shard is freed directly even if earlier messages about it are still in the outbox. Their handlers ignore a leg that no
-    /// longer exists.
+    /// A leg in this shard is freed directly even if earlier messages about it are still in the outbox. Their handlers
+    /// ignore a leg that no longer exists.
     pub(crate) fn release_legs(&mut self, order: &Order, now: Timestamp) {
         // The closed order itself shows that its local legs have ended, so they need not be remembered as
         // ended.

@@ -13,8 +13,8 @@ pub struct ClosedOrder {
     pub id: OrderId,
     pub event: EventId,
     pub buyer: BuyerId,
-    /// Hash of the request that opened the order. If the order was handed over to an order at another event, it is a hash of that other
-    /// order's id instead.
+    /// Hash of the request that opened the order. If the order was handed over to an order at another event, it is a
+    /// hash of that other order's id instead.
     pub content: u64,
     pub why: CloseReason,
     pub closed_at: Timestamp,
@@ -58,8 +58,8 @@ impl ClosedOrder {
         }
     }
 
-    /// A copy of this closed order that stores a hash of `successor`, the order that continues it at another event. The hash identifies
-    /// a repeated [`Command::HandOverOrder`](crate::Command::HandOverOrder).
+    /// A copy of this closed order that stores a hash of `successor`, the order that continues it at another event. The
+    /// hash identifies a repeated [`Command::HandOverOrder`](crate::Command::HandOverOrder).
     pub(crate) fn handed_over(self, successor: OrderId) -> Self {
         let mut content = ContentHasher::new(self.event, self.buyer, None);
         content.put_wide(successor.0);
@@ -77,8 +77,8 @@ impl ClosedOrder {
     }
 }
 
-/// Hash of the request `open`, by which a repetition is recognized. The expiry time of the queue pass is left out, because the API server
-/// computes it anew for each request.
+/// Hash of the request `open`, by which a repetition is recognized. The expiry time of the queue pass is left out,
+/// because the API server computes it anew for each request.
 pub(super) fn request_hash(open: &OpenOrder) -> u64 {
     let index = open.pass.map(|QueuePass { index, .. }| index);
     let mut content = ContentHasher::new(open.event, open.buyer, index);
@@ -88,8 +88,8 @@ pub(super) fn request_hash(open: &OpenOrder) -> u64 {
     content.0
 }
 
-/// Computes a hash of a whole request to open an order, in the way that earlier releases did. Snapshots from those releases may still
-/// contain such hashes.
+/// Computes a hash of a whole request to open an order, in the way that earlier releases did. Snapshots from those
+/// releases may still contain such hashes.
 fn legacy_fingerprint<'a>(
     event: EventId,
     buyer: BuyerId,
@@ -123,11 +123,11 @@ fn legacy_fingerprint<'a>(
     content.0
 }
 
-/// Hasher that computes a 64-bit fingerprint of an order's request by folded multiplication. Snapshots contain these fingerprints, so the
-/// algorithm must not change.
+/// Hasher that computes a 64-bit fingerprint of an order's request by folded multiplication. Snapshots contain these
+/// fingerprints, so the algorithm must not change.
 ///
-/// The hash does not need to be cryptographic. A buyer who constructs a collision for one of their own order ids only gets the answer to
-/// their earlier request again.
+/// The hash does not need to be cryptographic. A buyer who constructs a collision for one of their own order ids only
+/// gets the answer to their earlier request again.
 struct ContentHasher(u64);
 
 impl ContentHasher {

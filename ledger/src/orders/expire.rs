@@ -6,8 +6,8 @@ use crate::ids::*;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Handles `Due::Order`, which fires at an order's next deadline. Depending on the order's state, it ends the order, requests the legs
-    /// that are not held yet, gives up the payment, or asks the provider about the payment.
+    /// Handles `Due::Order`, which fires at an order's next deadline. Depending on the order's state, it ends the
+    /// order, requests the legs that are not held yet, gives up the payment, or asks the provider about the payment.
     pub(crate) fn order_due(&mut self, id: OrderId, now: Timestamp) {
         let Some(order) = self.orders.get(&id) else {
             return;

@@ -18,8 +18,8 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// Extends holds after an outage, during which buyers could not pay. `before` is the ledger's last time before the outage. Only holds
-    /// that had not expired by then are extended.
+    /// Extends holds after an outage, during which buyers could not pay. `before` is the ledger's last time before the
+    /// outage. Only holds that had not expired by then are extended.
     pub(crate) fn extend_holds(&mut self, before: Timestamp, now: Timestamp) -> Outcome {
         planted!(BudgetRefillsOnFailover => self.unpaid = crate::buyers::UnpaidOrders::default());
         let gap = now.since_ms(before);
@@ -55,11 +55,11 @@ impl Ledger {
         true
     }
 
-    /// Changes the period for which an order is held. The order's deadline becomes `hold.end`. Its `opened_at` becomes `hold.start`, but is
-    /// never more than `u32::MAX` ms before the deadline.
+    /// Changes the period for which an order is held. The order's deadline becomes `hold.end`. Its `opened_at` becomes
+    /// `hold.start`, but is never more than `u32::MAX` ms before the deadline.
     ///
-    /// The deadlines of the order's legs are not changed. A leg with a later deadline is harmless, because the order releases its legs when
-    /// it expires.
+    /// The deadlines of the order's legs are not changed. A leg with a later deadline is harmless, because the order
+    /// releases its legs when it expires.
     pub(crate) fn set_deadline(&mut self, id: OrderId, hold: Range<Timestamp>) {
         let Some(order) = self.orders.get_mut(&id) else {
             return;
@@ -113,9 +113,9 @@ impl Ledger {
 
     /// The time at which this shard lets a leg's hold expire. `until` is the deadline of the leg's order.
     ///
-    /// If this shard is the order's home, the result is `until`. Otherwise a safety margin is added, because the home shard decides when
-    /// the order ends. Without the margin, the hold could end too early if this shard's clock is fast, or if a message that extends the
-    /// deadline is delayed.
+    /// If this shard is the order's home, the result is `until`. Otherwise a safety margin is added, because the home
+    /// shard decides when the order ends. Without the margin, the hold could end too early if this shard's clock is
+    /// fast, or if a message that extends the deadline is delayed.
     pub(crate) fn leg_until(&self, leg: LegKey, until: Timestamp) -> Timestamp {
         if leg.order.home() == self.shard || planted!(LegEndsByItself) {
             until

@@ -41,8 +41,8 @@ impl Order {
         }
     }
 
-    /// Whether the buyer has chosen to pay this order by bank transfer. It stays `true` even if the order was later paid with another
-    /// method.
+    /// Whether the buyer has chosen to pay this order by bank transfer. It stays `true` even if the order was later
+    /// paid with another method.
     pub fn is_by_bank_transfer(&self) -> bool {
         self.transfer_seats().is_some()
     }
@@ -67,14 +67,15 @@ impl Order {
         }
     }
 
-    /// Whether the order is a reservation of the box office or is paid by bank transfer. Its deadline can be days away, and
-    /// clerks can change it.
+    /// Whether the order is a reservation of the box office or is paid by bank transfer. Its deadline can be days away,
+    /// and clerks can change it.
     pub fn is_reservation(&self) -> bool {
         self.is_by_office() || self.is_by_bank_transfer()
     }
 
-    /// Number of payment attempts that the buyer can still begin. If the order waits for a bank transfer, its last attempt is kept for that
-    /// transfer and is not counted. Otherwise a failed online payment could use up the last attempt and end the order.
+    /// Number of payment attempts that the buyer can still begin. If the order waits for a bank transfer, its last
+    /// attempt is kept for that transfer and is not counted. Otherwise a failed online payment could use up the last
+    /// attempt and end the order.
     pub fn attempts_left(&self) -> u8 {
         let kept = u8::from(self.awaits_bank_transfer());
         (PAYMENT_ATTEMPTS_MAX - kept).saturating_sub(self.attempts)
@@ -101,8 +102,8 @@ impl Order {
         }
     }
 
-    /// The order's links to the other orders of its exchanges. If an exchange opened this order, the link to the old order comes first.
-    /// The links to the new orders for which this order's tickets were exchanged follow.
+    /// The order's links to the other orders of its exchanges. If an exchange opened this order, the link to the old
+    /// order comes first. The links to the new orders for which this order's tickets were exchanged follow.
     pub fn exchanges(&self) -> &[ExchangeLink] {
         self.rare.as_ref().map_or(&[], |rare| &rare.exchanges)
     }

@@ -1,5 +1,5 @@
-//! Recording of which legs of a new order have their seats held. The order becomes held once all of its legs are held. It ends if any leg
-//! is refused.
+//! Recording of which legs of a new order have their seats held. The order becomes held once all of its legs are held.
+//! It ends if any leg is refused.
 
 use super::{Order, OrderState};
 use crate::change::Change;
@@ -12,8 +12,8 @@ use crate::state::Ledger;
 impl Ledger {
     /// Handles the API server's report that other shards now hold the seats of an order's `legs`.
     ///
-    /// If the order has already ended, the report is rejected, and no seats have to be freed here. The message `Release` was sent for every
-    /// leg when the order ended, and a released leg never holds seats again.
+    /// If the order has already ended, the report is rejected, and no seats have to be freed here. The message
+    /// `Release` was sent for every leg when the order ended, and a released leg never holds seats again.
     pub(crate) fn record_held(&mut self, id: OrderId, legs: &[HeldLeg], now: Timestamp) -> Outcome {
         let Some(order) = self.orders.get_mut(&id) else {
             return Err(match self.closed.get(id) {
@@ -52,8 +52,8 @@ impl Ledger {
 
     /// Handles [`Message::LegRefused`]: ends an order that is still opening, because one of its legs could not be held.
     ///
-    /// The message is ignored if all legs of the order have already been reported as held. This is safe: if a leg has lost its seats,
-    /// pinning that leg fails before the buyer is charged.
+    /// The message is ignored if all legs of the order have already been reported as held. This is safe: if a leg has
+    /// lost its seats, pinning that leg fails before the buyer is charged.
     pub(crate) fn leg_refused(&mut self, leg: LegKey, now: Timestamp) {
         if self
             .orders
@@ -65,8 +65,8 @@ impl Ledger {
         }
     }
 
-    /// Sends a `Hold` message for each leg of an order that is not held yet. Normally the API server has the legs held and reports the
-    /// result. This function is the fallback if that report does not arrive in time.
+    /// Sends a `Hold` message for each leg of an order that is not held yet. Normally the API server has the legs held
+    /// and reports the result. This function is the fallback if that report does not arrive in time.
     pub(crate) fn request_legs(&mut self, id: OrderId) {
         let Some(order) = self.orders.get_mut(&id) else {
             return;

@@ -1,7 +1,8 @@
 //! A leg of an order, as the order's home shard stores it.
 //!
-//! Until the leg is held, it stores the full request for seats, because the home shard may have to send that request again. Afterwards the
-//! request is needed only to recognize repetitions, so a short hash replaces it. This saves memory, since a shard stores very many legs.
+//! Until the leg is held, it stores the full request for seats, because the home shard may have to send that request
+//! again. Afterwards the request is needed only to recognize repetitions, so a short hash replaces it. This saves
+//! memory, since a shard stores very many legs.
 
 use super::saved::{SavedOrderLeg, SavedWant};
 use crate::Money;
@@ -17,9 +18,9 @@ use crate::table::fingerprint_of;
 pub struct OrderLeg {
     pub shard: ShardId,
     allocation: Allocation,
-    /// Number of requests to pin this leg for a payment that the leg's shard has not answered yet. Answers arrive in the order of the
-    /// requests, so the answer that brings this number to 0 belongs to the latest request. Only that answer counts, because the pin of an
-    /// earlier request may have been undone since.
+    /// Number of requests to pin this leg for a payment that the leg's shard has not answered yet. Answers arrive in
+    /// the order of the requests, so the answer that brings this number to 0 belongs to the latest request. Only that
+    /// answer counts, because the pin of an earlier request may have been undone since.
     pub pins_unanswered: u8,
     /// Whether the leg's shard has confirmed the latest request to pin the seats for a payment.
     pub pinned: bool,
@@ -33,14 +34,16 @@ enum Allocation {
     Held(Hold),
 }
 
-/// The seats that one leg of an order holds, and their price. It has the data of a [`HeldLeg`], except for the leg's index in the order.
+/// The seats that one leg of an order holds, and their price. It has the data of a [`HeldLeg`], except for the leg's
+/// index in the order.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Hold {
     section: SectionNo,
     seats: StoredSeats,
     generation: HoldGeneration,
     price_each: Money,
-    /// A hash of the request with which these seats were held. It is used to recognize the same request if it is sent again.
+    /// A hash of the request with which these seats were held. It is used to recognize the same request if it is sent
+    /// again.
     want: u32,
 }
 
@@ -51,7 +54,8 @@ impl OrderLeg {
         Self::new(leg.shard, Allocation::Requested(Box::new(leg.want.clone())))
     }
 
-    /// Creates a leg whose seats are already held. This is used when a single log entry both opens an order and holds its seats.
+    /// Creates a leg whose seats are already held. This is used when a single log entry both opens an order and holds
+    /// its seats.
     pub(crate) fn held_at_once(leg: &LegWant, held: &HeldLeg) -> Self {
         let hold = Hold::new(held, fingerprint(&leg.want));
         Self::new(leg.shard, Allocation::Held(hold))
@@ -71,8 +75,8 @@ impl OrderLeg {
         self.allocation = Allocation::Held(Hold::new(held, self.want_fingerprint()));
     }
 
-    /// The request for this leg's seats, if it is still known. A held leg stores only a hash of its request. The request can then be
-    /// reconstructed only if it asked for exactly the held seats; otherwise the result is `None`.
+    /// The request for this leg's seats, if it is still known. A held leg stores only a hash of its request. The
+    /// request can then be reconstructed only if it asked for exactly the held seats; otherwise the result is `None`.
     pub fn want(&self) -> Option<Want> {
         match &self.allocation {
             Allocation::Requested(want) => Some((**want).clone()),
@@ -80,8 +84,9 @@ impl OrderLeg {
         }
     }
 
-    /// Whether `leg` is the same request as the one that created this leg. A held leg stores only a 32-bit hash of its request, so the
-    /// hashes are compared. A hash collision is harmless: the buyer only gets the answer for the seats that they already hold.
+    /// Whether `leg` is the same request as the one that created this leg. A held leg stores only a 32-bit hash of its
+    /// request, so the hashes are compared. A hash collision is harmless: the buyer only gets the answer for the seats
+    /// that they already hold.
     pub(crate) fn same_request(&self, leg: &LegWant) -> bool {
         self.shard == leg.shard
             && match &self.allocation {
@@ -166,8 +171,8 @@ impl OrderLeg {
         }
     }
 
-    /// Rebuilds an order's leg from a snapshot. Returns `None` if the saved leg is invalid, because it has neither held seats nor the full
-    /// request for seats.
+    /// Rebuilds an order's leg from a snapshot. Returns `None` if the saved leg is invalid, because it has neither held
+    /// seats nor the full request for seats.
     pub(super) fn restored(saved: &SavedOrderLeg) -> Option<Self> {
         let allocation = match (&saved.held, &saved.want) {
             (None, SavedWant::Fingerprint(_)) => return None,

@@ -1,7 +1,7 @@
 //! The lines of an order: product, ticket type and agreed price of each place.
 //!
-//! Lines are not stored, but computed from the order. The product comes from the place's leg. The price also comes from the leg, unless the
-//! order stores a price for each place.
+//! Lines are not stored, but computed from the order. The product comes from the place's leg. The price also comes from
+//! the leg, unless the order stores a price for each place.
 //!
 //! A stored list would add an allocation to each of millions of orders. A line with a discount records whether it is
 //! complimentary, because a waived price is not a free ticket. For lines from below cluster version 7, a discount of
@@ -21,7 +21,8 @@ pub struct Line {
     /// The numbered seat; `None` in a standing section.
     pub seat: Option<SeatNo>,
     pub price: SeatPrice,
-    /// Whether the box office has waived the price of this ticket. A ticket that is free because of a promo code is not complimentary.
+    /// Whether the box office has waived the price of this ticket. A ticket that is free because of a promo code is not
+    /// complimentary.
     pub is_complimentary: bool,
 }
 

@@ -1,10 +1,10 @@
 //! Opening of an order in its home shard, and holding of single legs.
 //!
-//! Opening uses the buyer's queue pass, reduces their allowance and records the order's legs. If the home shard owns all legs, the same log
-//! entry also holds their seats.
+//! Opening uses the buyer's queue pass, reduces their allowance and records the order's legs. If the home shard owns
+//! all legs, the same log entry also holds their seats.
 //!
-//! Some orders, such as replacements, are opened in a transaction across shards. The other shards prepare their legs first, and the log
-//! entry that decides the transaction then holds the home shard's seats (`remote_legs.rs`).
+//! Some orders, such as replacements, are opened in a transaction across shards. The other shards prepare their legs
+//! first, and the log entry that decides the transaction then holds the home shard's seats (`remote_legs.rs`).
 
 use probes::planted;
 
@@ -108,7 +108,8 @@ impl Ledger {
         Ok(acceptance)
     }
 
-    /// The answer to a repeated `OpenOrder`: the order's present state, even if the sale has closed since. `None` for a new order.
+    /// The answer to a repeated `OpenOrder`: the order's present state, even if the sale has closed since. `None` for a
+    /// new order.
     fn answer_repeat(&self, open: &OpenOrder) -> Option<Outcome> {
         if let Some(order) = self.orders.get(&open.order) {
             let same = order.same_content(open);
@@ -136,8 +137,8 @@ impl Ledger {
         self.answer_refused(open)
     }
 
-    /// Holds the seats of all of a new order's legs that belong to this shard. If one leg is refused, the legs held so far are released
-    /// again, so that nothing has changed.
+    /// Holds the seats of all of a new order's legs that belong to this shard. If one leg is refused, the legs held so
+    /// far are released again, so that nothing has changed.
     fn hold_in_place(
         &mut self,
         open: &OpenOrder,
@@ -183,9 +184,9 @@ impl Ledger {
 
     /// Holds the seats of one leg in this shard. The order's home may be this shard or another one.
     ///
-    /// Several API servers can work on the same order at the same time, so a refusal is final and is remembered. Otherwise one server could
-    /// get the seats and tell the buyer that the order is held, while another server ends the order because its own request was refused
-    /// (P8, ADR 0008).
+    /// Several API servers can work on the same order at the same time, so a refusal is final and is remembered.
+    /// Otherwise one server could get the seats and tell the buyer that the order is held, while another server ends
+    /// the order because its own request was refused (P8, ADR 0008).
     pub(crate) fn hold_leg(&mut self, hold: &HoldLeg, now: Timestamp) -> Outcome {
         match self.try_hold_leg(hold, now) {
             Ok(held) => Ok(Acceptance::LegHeld(held)),
@@ -228,8 +229,8 @@ impl Ledger {
             .hold_below(ceiling, &hold, now, &mut self.due, home != self.shard, self.version)
     }
 
-    /// Checks that a leg may be held for an order whose home is this shard. The order must still exist, because the hold of such a leg has
-    /// no deadline of its own and ends only when the order ends.
+    /// Checks that a leg may be held for an order whose home is this shard. The order must still exist, because the
+    /// hold of such a leg has no deadline of its own and ends only when the order ends.
     fn check_local_leg(&self, leg: LegKey) -> Result<(), Rejection> {
         match self.orders.get(&leg.order) {
             // Held before; `SeatTable::hold` repeats the answer.
@@ -240,11 +241,11 @@ impl Ledger {
     }
 }
 
-/// Whether a request to hold a leg, which was refused with `why`, could succeed if it were repeated later. For example, a taken seat can
-/// become available again.
+/// Whether a request to hold a leg, which was refused with `why`, could succeed if it were repeated later. For example,
+/// a taken seat can become available again.
 ///
-/// The caller makes these refusals final. Several API servers may send the same request for one order, and they must not get different
-/// answers.
+/// The caller makes these refusals final. Several API servers may send the same request for one order, and they must
+/// not get different answers.
 fn depends_on_time(why: Rejection, version: u16) -> bool {
     // The home shard can have an added area before the area's own shard.
     let may_be_added = matches!(why, Rejection::SectionUnknown { .. }) && version >= version::AREAS;

@@ -50,8 +50,8 @@ const _: () = assert!(size_of::<Option<Order>>() <= 144);
 pub enum OrderState {
     /// The order has been opened, and waits until all its legs have reserved their seats.
     Opening {
-        /// Whether the home shard has itself asked the other shards to hold the order's legs. It does so if the API server does not report
-        /// in time that the legs are held.
+        /// Whether the home shard has itself asked the other shards to hold the order's legs. It does so if the API
+        /// server does not report in time that the legs are held.
         driven: bool,
     },
     /// All seats of the order are reserved for the buyer until the order's deadline `until`.
@@ -68,13 +68,14 @@ pub enum OrderState {
     },
     /// The outcome of the authorization is unknown. The legs stay pinned.
     AuthUnknown {
-        /// The time at which Usher cancels the payment's authorization if it still does not know whether the authorization has succeeded.
+        /// The time at which Usher cancels the payment's authorization if it still does not know whether the
+        /// authorization has succeeded.
         deadline: Timestamp,
     },
     /// The authorization is being cancelled. The legs stay pinned until that has succeeded.
     Cancelling,
-    /// The sale is final (the order is past its commit point). The order's seats are being marked as sold, and its payment is being
-    /// captured.
+    /// The sale is final (the order is past its commit point). The order's seats are being marked as sold, and its
+    /// payment is being captured.
     Committed {
         /// Whether the payment is captured.
         captured: bool,
@@ -84,16 +85,17 @@ pub enum OrderState {
     /// The whole order is being refunded, and its seats have been released.
     Refunding,
     Refunded,
-    /// The buyer has to confirm the payment, for example with 3-D Secure, before it can be authorized. The order's legs stay pinned
-    /// meanwhile.
+    /// The buyer has to confirm the payment, for example with 3-D Secure, before it can be authorized. The order's legs
+    /// stay pinned meanwhile.
     AwaitingBuyer {
-        /// The time by which the buyer has to confirm the payment. Usher then asks the payment provider for the outcome once more, and
-        /// cancels the payment if it is still unconfirmed.
+        /// The time by which the buyer has to confirm the payment. Usher then asks the payment provider for the outcome
+        /// once more, and cancels the payment if it is still unconfirmed.
         deadline: Timestamp,
     },
     /// The provider has accepted the authorization and reports its outcome later. The legs stay pinned.
     AuthAccepted {
-        /// The time at which Usher cancels the payment's authorization if the payment provider has not reported its outcome by then.
+        /// The time at which Usher cancels the payment's authorization if the payment provider has not reported its
+        /// outcome by then.
         deadline: Timestamp,
     },
 }
@@ -138,8 +140,8 @@ impl Order {
         }
     }
 
-    /// Whether `open` is a repeat of the request that opened this order. The expiry time of the queue pass is not compared, because the API
-    /// server computes it anew for each request.
+    /// Whether `open` is a repeat of the request that opened this order. The expiry time of the queue pass is not
+    /// compared, because the API server computes it anew for each request.
     pub(crate) fn same_content(&self, open: &OpenOrder) -> bool {
         self.event == open.event
             && self.buyer == open.buyer
@@ -163,15 +165,15 @@ impl Order {
             .map_or(0, |index| crate::command::QueuePass::phase_and_index(index).0)
     }
 
-    /// The time at which the order was opened. If the order's deadline was extended after an outage of the cluster, the result is later by
-    /// the same amount, because it is calculated backwards from the deadline.
+    /// The time at which the order was opened. If the order's deadline was extended after an outage of the cluster, the
+    /// result is later by the same amount, because it is calculated backwards from the deadline.
     pub fn opened_at(&self) -> Timestamp {
         Timestamp(self.until.0.saturating_sub(u64::from(self.hold_ms)))
     }
 
-    /// When the order was opened, for display. If the hold was extended after an outage, the result is exact only to the second. Orders
-    /// from below version [`PAYMENTS_TOLD_APART`](crate::version::PAYMENTS_TOLD_APART) do not store the original time, so for them the
-    /// result is [`Self::opened_at`].
+    /// When the order was opened, for display. If the hold was extended after an outage, the result is exact only to
+    /// the second. Orders from below version [`PAYMENTS_TOLD_APART`](crate::version::PAYMENTS_TOLD_APART) do not store
+    /// the original time, so for them the result is [`Self::opened_at`].
     pub fn ordered_at(&self) -> Timestamp {
         let (moved, second) = (self.opened_at(), u64::from(self.opened_s.seconds()));
         if second == 0 || moved.0 / 1_000 == second {
@@ -181,8 +183,8 @@ impl Order {
         }
     }
 
-    /// Whether all of the order's seats are in its home shard. Holding or selling them then takes one log entry, and no messages to other
-    /// shards.
+    /// Whether all of the order's seats are in its home shard. Holding or selling them then takes one log entry, and no
+    /// messages to other shards.
     pub fn is_local(&self) -> bool {
         let home = self.id.home();
         self.legs.iter().all(|leg| leg.shard == home)
@@ -356,8 +358,8 @@ impl Order {
         self.legs[leg].sold = true;
     }
 
-    /// Records the ticket ids of a sold leg. To save memory, the ids are stored only if they differ from the ids that can be computed from
-    /// the leg's key.
+    /// Records the ticket ids of a sold leg. To save memory, the ids are stored only if they differ from the ids that
+    /// can be computed from the leg's key.
     pub(crate) fn note_tickets(&mut self, leg: usize, tickets: &[TicketId]) {
         let sold = !tickets.is_empty() && self.derived_tickets(leg) == tickets;
         self.legs[leg].sold = sold;
@@ -378,8 +380,8 @@ impl Order {
             .collect()
     }
 
-    /// The ticket ids that are stored for a leg. Ticket ids are normally computed from the leg's key, and are stored only if they differ
-    /// from the computed ids. Returns `None` in the normal case.
+    /// The ticket ids that are stored for a leg. Ticket ids are normally computed from the leg's key, and are stored
+    /// only if they differ from the computed ids. Returns `None` in the normal case.
     fn other_tickets(&self, leg: usize) -> Option<&Vec<TicketId>> {
         self.rare.as_ref()?.tickets.get(&(leg as u8))
     }
@@ -404,8 +406,8 @@ impl Order {
         }
     }
 
-    /// Builds the result of the command `OpenOrder` for this order: `OrderHeld` if all legs hold their seats, and otherwise `OrderOpened`.
-    /// A repeated command gets its result in the same way.
+    /// Builds the result of the command `OpenOrder` for this order: `OrderHeld` if all legs hold their seats, and
+    /// otherwise `OrderOpened`. A repeated command gets its result in the same way.
     pub(crate) fn acceptance(&self) -> Acceptance {
         if self.all_held() {
             Acceptance::OrderHeld {
@@ -417,8 +419,8 @@ impl Order {
         }
     }
 
-    /// Whether the order is a plain hold that ends at its deadline. This is the case while it is opening or held, with no payment in
-    /// progress.
+    /// Whether the order is a plain hold that ends at its deadline. This is the case while it is opening or held, with
+    /// no payment in progress.
     pub(crate) fn is_hold(&self) -> bool {
         matches!(self.state(), OrderState::Opening { .. } | OrderState::Held)
     }
@@ -430,14 +432,14 @@ impl Order {
         self.until = self.until.min(now);
     }
 
-    /// Whether the provider's answers about the latest payment attempt can still affect this order. The result is `false` while the order
-    /// is opening, is held, or is pinning its legs for a new attempt.
+    /// Whether the provider's answers about the latest payment attempt can still affect this order. The result is
+    /// `false` while the order is opening, is held, or is pinning its legs for a new attempt.
     pub(crate) fn accepts_payment_results(&self) -> bool {
         !self.is_hold() && !matches!(self.state(), OrderState::Pinning { .. })
     }
 
-    /// Whether the order is sold, and no payment for it remains to be captured. This includes an order that was completed free of charge
-    /// after a failed payment.
+    /// Whether the order is sold, and no payment for it remains to be captured. This includes an order that was
+    /// completed free of charge after a failed payment.
     pub(crate) fn is_settled(&self) -> bool {
         self.is_sold() && self.state() != (OrderState::Committed { captured: false })
     }
@@ -452,7 +454,8 @@ impl Order {
         self.is_sold() && !matches!(self.state(), OrderState::Committed { .. })
     }
 
-    /// Whether the sale of the order has been finally decided (committed). This stays `true` if the order is refunded later.
+    /// Whether the sale of the order has been finally decided (committed). This stays `true` if the order is refunded
+    /// later.
     pub fn is_sold(&self) -> bool {
         matches!(
             self.state(),
@@ -481,7 +484,8 @@ impl Order {
         }
     }
 
-    /// Applies a change to the order. If the change moves the order's deadline, the shard's index of deadlines is updated too.
+    /// Applies a change to the order. If the change moves the order's deadline, the shard's index of deadlines is
+    /// updated too.
     pub(crate) fn change(&mut self, due: &mut DueIndex, change: impl FnOnce(&mut Self)) {
         let before = self.deadline();
         change(self);

@@ -1,5 +1,5 @@
-//! Compact storage of an order's state in 12 bytes. A deadline and an invoice number share the same space, because only unpaid orders have
-//! a deadline and only paid orders have an invoice.
+//! Compact storage of an order's state in 12 bytes. A deadline and an invoice number share the same space, because only
+//! unpaid orders have a deadline and only paid orders have an invoice.
 
 use std::hash::{Hash, Hasher};
 
@@ -26,8 +26,8 @@ pub(super) enum PackedState {
 
 const _: () = assert!(size_of::<PackedState>() <= 12);
 
-/// An order's deadline: a [`Timestamp`] stored as two 32-bit halves. It needs an alignment of only 4 bytes, so that the order's state fits
-/// into 12 bytes.
+/// An order's deadline: a [`Timestamp`] stored as two 32-bit halves. It needs an alignment of only 4 bytes, so that the
+/// order's state fits into 12 bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Deadline([u32; 2]);
 
@@ -61,8 +61,8 @@ impl PackedState {
         }
     }
 
-    /// The packed form of the order's next state, `state`. The invoice's number and time are carried over from `self`, if the next state is
-    /// one that has an invoice.
+    /// The packed form of the order's next state, `state`. The invoice's number and time are carried over from `self`,
+    /// if the next state is one that has an invoice.
     pub fn then(self, state: OrderState) -> Self {
         let mut next = Self::from(state);
         next.issue(self.issued());
@@ -103,8 +103,8 @@ impl From<OrderState> for PackedState {
     }
 }
 
-/// Hashes the order's state in its unpacked form, so that replicas of earlier releases compute the same state digest. If the order has an
-/// invoice, the invoice's number and time are hashed too.
+/// Hashes the order's state in its unpacked form, so that replicas of earlier releases compute the same state digest.
+/// If the order has an invoice, the invoice's number and time are hashed too.
 impl Hash for PackedState {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.get().hash(state);

@@ -1,5 +1,5 @@
-//! Seats that one command moves from a held order to another order. The seats keep their deadline, their ticket types and the prices that
-//! the buyer was shown.
+//! Seats that one command moves from a held order to another order. The seats keep their deadline, their ticket types
+//! and the prices that the buyer was shown.
 
 use super::RemoteLegs;
 use super::{LegList, Order, OrderLeg, OrderState};
@@ -23,8 +23,8 @@ pub(crate) fn leg_keys(order: OrderId) -> impl Iterator<Item = LegKey> {
 pub(crate) struct Part {
     /// The indexes that the selected seats have in the order from which they are taken.
     pub(crate) places: Vec<u8>,
-    /// The seats that are taken out of an order, grouped by leg. Each entry has the order's original leg, and a seat request for exactly
-    /// the seats that are taken from that leg.
+    /// The seats that are taken out of an order, grouped by leg. Each entry has the order's original leg, and a seat
+    /// request for exactly the seats that are taken from that leg.
     legs: Vec<(HeldLeg, LegWant)>,
 }
 
@@ -71,8 +71,8 @@ impl Part {
 }
 
 impl Ledger {
-    /// Checks that a new order with the id `new` can take over seats of the order `before`. The hold of `before` must not have expired, and
-    /// this shard must be the new order's home.
+    /// Checks that a new order with the id `new` can take over seats of the order `before`. The hold of `before` must
+    /// not have expired, and this shard must be the new order's home.
     pub(crate) fn check_new_order(&self, before: &Order, new: OrderId, now: Timestamp) -> Result<(), Rejection> {
         if now >= before.until {
             return Err(Rejection::HoldExpired);
@@ -84,14 +84,16 @@ impl Ledger {
         }
     }
 
-    /// Frees the seats that a held order has in this shard. The caller must hold these seats again within the same command.
+    /// Frees the seats that a held order has in this shard. The caller must hold these seats again within the same
+    /// command.
     pub(crate) fn free_seats(&mut self, order: &Order, now: Timestamp) {
         for leg in 0..order.legs.len() {
             self.seats.undo_hold(order.leg_key(leg), now, &mut self.due);
         }
     }
 
-    /// Opens the held order `order` with the seats `given`, which it takes over from the order `before`. Both have the same deadline.
+    /// Opens the held order `order` with the seats `given`, which it takes over from the order `before`. Both have the
+    /// same deadline.
     pub(crate) fn open_part(
         &mut self,
         before: &Order,
@@ -168,8 +170,8 @@ impl Ledger {
         legs.expect("the seats were freed by this command")
     }
 
-    /// Prices the order `id`, which holds some of the seats of the earlier order `before`. Each seat keeps the ticket type and price that
-    /// it had in `before`.
+    /// Prices the order `id`, which holds some of the seats of the earlier order `before`. Each seat keeps the ticket
+    /// type and price that it had in `before`.
     pub(crate) fn price_part(&mut self, id: OrderId, before: &Order, part: &Part) {
         let all = before.ticket_types();
         let types = part.places.iter().map(|place| all[usize::from(*place)]);

@@ -1,11 +1,12 @@
-//! Compact storage of an order's queue pass: the buyer's index in the waiting room in 4 bytes, and the owner of the pass.
+//! Compact storage of an order's queue pass: the buyer's index in the waiting room in 4 bytes, and the owner of the
+//! pass.
 
 use std::hash::{Hash, Hasher};
 
 use crate::ids::BuyerId;
 
-/// The index of the queue pass with which an order was opened, which identifies the buyer in the waiting room. `u32::MAX` means that the
-/// order has no queue pass. Four bytes suffice, because indexes are below
+/// The index of the queue pass with which an order was opened, which identifies the buyer in the waiting room.
+/// `u32::MAX` means that the order has no queue pass. Four bytes suffice, because indexes are below
 /// [`WAITING_ROOM_BUYERS_MAX`](crate::limits::WAITING_ROOM_BUYERS_MAX).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct PassIndex(u32);
@@ -23,7 +24,8 @@ impl PassIndex {
     }
 }
 
-/// Hashes the 4-byte index as a `u64`, as earlier releases do, so that replicas of all releases compute the same state digest.
+/// Hashes the 4-byte index as a `u64`, as earlier releases do, so that replicas of all releases compute the same state
+/// digest.
 impl Hash for PassIndex {
     fn hash<H: Hasher>(&self, state: &mut H) {
         match *self {

@@ -1,10 +1,11 @@
 //! Seats that count against the queue pass of a person other than the order's buyer (P7).
 //!
-//! One queue pass must not buy more seats than the limit per person, even if its orders are passed on to other buyers. An order that
-//! changes its buyer therefore records who owns the pass. The order stays in that owner's home shard, so its seats are counted when the
-//! owner reserves again with the same pass.
+//! One queue pass must not buy more seats than the limit per person, even if its orders are passed on to other buyers.
+//! An order that changes its buyer therefore records who owns the pass. The order stays in that owner's home shard, so
+//! its seats are counted when the owner reserves again with the same pass.
 //!
-//! The seats are counted from the orders each time. An order that has ended or was refunded thus stops counting by itself.
+//! The seats are counted from the orders each time. An order that has ended or was refunded thus stops counting by
+//! itself.
 
 use std::collections::BTreeMap;
 
@@ -17,13 +18,14 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Order {
-    /// The owner of the pass with which the seats were reserved; `None` if it is the order's buyer, or if there was no pass.
+    /// The owner of the pass with which the seats were reserved; `None` if it is the order's buyer, or if there was no
+    /// pass.
     pub fn pass_owner(&self) -> Option<PassOwner> {
         self.rare.as_ref()?.pass_owner.as_deref().copied()
     }
 
-    /// Sets the person whose waiting room pass has reserved the seats. Call it only while the order is not in the order table, because the
-    /// table has an index on this value.
+    /// Sets the person whose waiting room pass has reserved the seats. Call it only while the order is not in the order
+    /// table, because the table has an index on this value.
     pub(super) fn set_pass_owner(&mut self, owner: Option<PassOwner>) {
         let owner = owner.filter(|it| it.buyer != self.buyer);
         if owner != self.pass_owner() {
@@ -33,8 +35,9 @@ impl Order {
 }
 
 impl Ledger {
-    /// The pass owner to record when another buyer's order takes over the seats of the order `earlier`. This is the person whose queue pass
-    /// originally reserved the seats. `None` if the seats were reserved without a pass, and below cluster version 7.
+    /// The pass owner to record when another buyer's order takes over the seats of the order `earlier`. This is the
+    /// person whose queue pass originally reserved the seats. `None` if the seats were reserved without a pass, and
+    /// below cluster version 7.
     pub(super) fn pass_owner_after(&self, earlier: &Order) -> Option<PassOwner> {
         if self.version < version::PASSES_COUNTED || planted!(BuyerChangeFreesAdmission) {
             return None;
@@ -46,9 +49,9 @@ impl Ledger {
         earlier.pass_owner().or(own)
     }
 
-    /// Number of seats that were reserved with the queue pass of `owner` and now belong to other buyers. Held and sold seats count; extras
-    /// do not. If the pass is for a sale phase of a tour, the count covers all nights, including tickets that were exchanged for another
-    /// night.
+    /// Number of seats that were reserved with the queue pass of `owner` and now belong to other buyers. Held and sold
+    /// seats count; extras do not. If the pass is for a sale phase of a tour, the count covers all nights, including
+    /// tickets that were exchanged for another night.
     pub(super) fn seats_handed_over(&self, event: EventId, owner: PassOwner) -> u16 {
         if !self.orders.has_pass_owners() {
             return 0;
@@ -74,11 +77,12 @@ impl Ledger {
         seats
     }
 
-    /// Copies the owner of the queue pass from the reservation `earlier` to the reservation `successor`, when a clerk moves a reservation
-    /// to another night of its tour. The seats thus keep counting towards the seat limit of that pass. This applies only to passes for a
-    /// sale phase, which cover all nights.
+    /// Copies the owner of the queue pass from the reservation `earlier` to the reservation `successor`, when a clerk
+    /// moves a reservation to another night of its tour. The seats thus keep counting towards the seat limit of that
+    /// pass. This applies only to passes for a sale phase, which cover all nights.
     ///
-    /// Both reservations are in this shard, because a move of such a reservation to another shard is refused before it reaches the ledger.
+    /// Both reservations are in this shard, because a move of such a reservation to another shard is refused before it
+    /// reaches the ledger.
     pub(crate) fn pass_to_successor(&mut self, earlier: &Order, successor: OrderId) {
         // An order that is being paid is not moved.
         let Some(successor) = self.orders.get(&successor).filter(|_| earlier.is_hold()) else {
@@ -93,11 +97,13 @@ impl Ledger {
         }
     }
 
-    /// Migrates orders when the cluster is upgraded to the version `PASSES_COUNTED`; `next` is the new cluster version. Each order that
-    /// another buyer has taken over gets a record of the person whose queue pass originally reserved its seats.
+    /// Migrates orders when the cluster is upgraded to the version `PASSES_COUNTED`; `next` is the new cluster version.
+    /// Each order that another buyer has taken over gets a record of the person whose queue pass originally reserved
+    /// its seats.
     ///
-    /// The order stores the index of the pass, and the person is found through the waiting room session with the same index. Earlier
-    /// versions stored this index only for passes from a tour's sale phases, so other orders are not migrated.
+    /// The order stores the index of the pass, and the person is found through the waiting room session with the same
+    /// index. Earlier versions stored this index only for passes from a tour's sale phases, so other orders are not
+    /// migrated.
     pub(crate) fn record_pass_owners(&mut self, next: u16) {
         if !(self.version < version::PASSES_COUNTED && next >= version::PASSES_COUNTED) {
             return;

@@ -1,6 +1,7 @@
 //! Numbering of the seats within an order.
 //!
-//! A *place* is the index of a seat in its order: the first seat of the first leg is 0. A set of places is a [`PlaceMask`].
+//! A *place* is the index of a seat in its order: the first seat of the first leg is 0. A set of places is a
+//! [`PlaceMask`].
 
 use super::{Order, OrderLeg, SeatPrice};
 use crate::PlaceMask;
@@ -36,7 +37,8 @@ impl Order {
         self.legs.iter().map(|leg| leg.count()).sum()
     }
 
-    /// The places of the order whose tickets still have their seat: they were neither returned nor moved to another seat.
+    /// The places of the order whose tickets still have their seat: they were neither returned nor moved to another
+    /// seat.
     pub(crate) fn places_left(&self) -> PlaceMask {
         let legs = 0..self.legs.len();
         let places = legs.flat_map(|leg| {
@@ -69,15 +71,15 @@ impl Order {
         all.without(self.valid_places()).without(self.moved_places())
     }
 
-    /// Mask of the places that the order had when it was opened. It excludes the places that were added later, when tickets were moved to
-    /// other seats.
+    /// Mask of the places that the order had when it was opened. It excludes the places that were added later, when
+    /// tickets were moved to other seats.
     pub fn opened_places(&self) -> PlaceMask {
         let first = self.moves().first().map(|moved| moved.to);
         (0..first.unwrap_or(self.place_count() as u8)).collect()
     }
 
-    /// Number of legs that the order had when it was opened. It excludes the legs that were added later, when tickets were moved to other
-    /// seats.
+    /// Number of legs that the order had when it was opened. It excludes the legs that were added later, when tickets
+    /// were moved to other seats.
     pub(super) fn opened_legs(&self) -> usize {
         let first = self.moves().first().map(|moved| moved.to);
         let leg = first.and_then(|place| self.seat_at(place));

@@ -30,8 +30,9 @@ impl Order {
         }
     }
 
-    /// Calculates and stores the price of each seat of a held order, from its ticket type and the promo code. Returns `None` if `types` has
-    /// a ticket type that the event does not offer, or if it does not have exactly one type for each seat.
+    /// Calculates and stores the price of each seat of a held order, from its ticket type and the promo code. Returns
+    /// `None` if `types` has a ticket type that the event does not offer, or if it does not have exactly one type for
+    /// each seat.
     pub(crate) fn set_prices(
         &mut self,
         plan: &EventPlan,
@@ -69,7 +70,8 @@ impl Order {
         Some(())
     }
 
-    /// Copies the prices of an earlier order to this order's legs in the same sections. The caller must then call [`Self::set_prices`].
+    /// Copies the prices of an earlier order to this order's legs in the same sections. The caller must then call
+    /// [`Self::set_prices`].
     pub(crate) fn keep_prices_of(&mut self, earlier: &Order, plan: &EventPlan) {
         let (before, mut shown) = (earlier.held_legs(), Vec::new());
         for held in self.held_legs() {
@@ -88,8 +90,8 @@ impl Order {
         }
     }
 
-    /// The price that a ticket type had when the seats were reserved. For a type that was added to the event later, the result is its
-    /// present price. `None` if the section has no such type.
+    /// The price that a ticket type had when the seats were reserved. For a type that was added to the event later, the
+    /// result is its present price. `None` if the section has no such type.
     fn shown_price(&self, plan: &EventPlan, leg: usize, section: SectionNo, ticket_type: u8) -> Option<Money> {
         let Some(further) = usize::from(ticket_type).checked_sub(1) else {
             return Some(self.legs.get(leg)?.price_of(1));
@@ -102,8 +104,9 @@ impl Order {
 }
 
 impl Ledger {
-    /// Stores the present prices of all ticket types in an event's held orders, before the prices are corrected. If a child's
-    /// ticket rises from 20 to 25, a buyer who already holds seats still pays 20, even if they choose that type later.
+    /// Stores the present prices of all ticket types in an event's held orders, before the prices are corrected. If a
+    /// child's ticket rises from 20 to 25, a buyer who already holds seats still pays 20, even if they choose that type
+    /// later.
     pub(crate) fn keep_shown_prices(&mut self, event: EventId) {
         let Some(state) = self.events.get(&event) else {
             return;

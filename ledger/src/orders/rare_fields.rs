@@ -22,20 +22,21 @@ use crate::vouchers::VoucherUse;
 /// The rarely used fields of an order. They are allocated only while one differs from its default.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct RareFields {
-    /// The payment method that the buyer has chosen. It is stored here while the order's legs are being pinned, until the payment attempt
-    /// begins.
+    /// The payment method that the buyer has chosen. It is stored here while the order's legs are being pinned, until
+    /// the payment attempt begins.
     pub(super) method: Text,
-    /// The ticket ids of a leg are normally computed from the leg's key. This field stores the ids of the legs for which that is not
-    /// possible.
+    /// The ticket ids of a leg are normally computed from the leg's key. This field stores the ids of the legs for
+    /// which that is not possible.
     pub(super) tickets: BTreeMap<u8, Vec<TicketId>>,
     pub(super) buyer_action: Option<BuyerAction>,
     /// The seats of each leg that were returned after the sale.
     pub(super) returned: BTreeMap<u8, SeatMask>,
-    /// Type and price of each seat, in the order of the legs; empty if all have the ordinary type and their leg's price.
+    /// Type and price of each seat, in the order of the legs; empty if all have the ordinary type and their leg's
+    /// price.
     pub(super) seat_prices: Vec<SeatPrice>,
     pub(super) provider_time: ProviderTime,
-    /// For each leg, the prices that the ticket types other than the ordinary one had when the seats were reserved. Empty unless the
-    /// event's prices have been corrected since then.
+    /// For each leg, the prices that the ticket types other than the ordinary one had when the seats were reserved.
+    /// Empty unless the event's prices have been corrected since then.
     pub(super) shown_prices: Vec<Vec<Money>>,
     pub(super) voucher: Option<VoucherUse>,
     /// Whether the box office opened the order.
@@ -47,14 +48,16 @@ pub(super) struct RareFields {
     pub(super) further_invoices: Vec<FurtherInvoice>,
     pub(super) credit: Option<OrderCredit>,
     pub(super) reissues: Vec<Reissue>,
-    /// Whether the order may be buying seats that are listed for resale. It is set only for orders across shards, from the pinning of their
-    /// legs until their commit.
+    /// Whether the order may be buying seats that are listed for resale. It is set only for orders across shards, from
+    /// the pinning of their legs until their commit.
     pub(super) has_listed_seats: bool,
-    /// Links to the orders that are related to this order by a ticket exchange, oldest first. If an exchange has created this order, one
-    /// link leads to the original order. Each exchange of this order's own tickets adds a link to the resulting new order.
+    /// Links to the orders that are related to this order by a ticket exchange, oldest first. If an exchange has
+    /// created this order, one link leads to the original order. Each exchange of this order's own tickets adds a link
+    /// to the resulting new order.
     pub(super) exchanges: Vec<ExchangeLink>,
     pub(super) pass_owner: Option<Box<PassOwner>>,
-    /// Number of seats that count towards the event's limit of unpaid bank transfers; `None` unless the buyer has chosen a transfer.
+    /// Number of seats that count towards the event's limit of unpaid bank transfers; `None` unless the buyer has
+    /// chosen a transfer.
     pub(super) transfer_seats: Option<u16>,
 }
 
@@ -135,8 +138,8 @@ impl Hash for RareFields {
 }
 
 impl Order {
-    /// Applies the callback `change` to the order's rarely used fields. If all of these fields have their default values afterwards, their
-    /// memory is freed.
+    /// Applies the callback `change` to the order's rarely used fields. If all of these fields have their default
+    /// values afterwards, their memory is freed.
     pub(super) fn change_rare<R>(&mut self, change: impl FnOnce(&mut RareFields) -> R) -> R {
         static NONE: LazyLock<RareFields> = LazyLock::new(RareFields::default);
         let mut rare = self.rare.take().unwrap_or_default();

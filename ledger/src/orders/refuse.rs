@@ -14,8 +14,9 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// Answers a request to open an order whose id was refused before. A repetition of the original request gets the same refusal, and a
-    /// different request with that id is rejected. Returns `None` if no refusal of the id is recorded.
+    /// Answers a request to open an order whose id was refused before. A repetition of the original request gets the
+    /// same refusal, and a different request with that id is rejected. Returns `None` if no refusal of the id is
+    /// recorded.
     pub(super) fn answer_refused(&self, open: &OpenOrder) -> Option<Outcome> {
         let refused = self.refused.get(open.order)?;
         planted!(RefusalOfOrderForgotten => return None);
@@ -27,8 +28,8 @@ impl Ledger {
         })
     }
 
-    /// Remembers that the request `open` was refused, if the reason `why` is that its seats are taken. A repetition of the request then
-    /// gets the same answer.
+    /// Remembers that the request `open` was refused, if the reason `why` is that its seats are taken. A repetition of
+    /// the request then gets the same answer.
     pub(super) fn remember_refusal(&mut self, open: &OpenOrder, why: Rejection, now: Timestamp) -> Outcome {
         let seats_taken = matches!(
             why,

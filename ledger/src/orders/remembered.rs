@@ -6,23 +6,25 @@ use std::collections::VecDeque;
 use crate::ids::*;
 use crate::slab::{Keyed, Slab};
 
-/// Maximum number of ended orders that are removed from memory during one command. The number is higher than the average number of orders
-/// that a command ends, so memory use stays bounded. It is low enough that no command takes long.
+/// Maximum number of ended orders that are removed from memory during one command. The number is higher than the
+/// average number of orders that a command ends, so memory use stays bounded. It is low enough that no command takes
+/// long.
 const PRUNED_PER_COMMAND_MAX: usize = 8;
 
 /// The record that a shard keeps for a limited time about an order that was closed or refused.
 pub trait Ended: Keyed<Key = OrderId> + Copy {
     /// How long a shard keeps the record of a closed or refused order, in milliseconds.
     const RETENTION_MS: u64;
-    /// The maximum number of ended orders of this type that a shard remembers. If there are more, the oldest orders are forgotten before
-    /// their retention time is over.
+    /// The maximum number of ended orders of this type that a shard remembers. If there are more, the oldest orders are
+    /// forgotten before their retention time is over.
     const REMEMBERED_MAX: usize;
 
     fn ended_at(&self) -> Timestamp;
 }
 
-/// A collection of ended orders of one kind, which are remembered to answer repeated requests. It can have a million entries, so it uses a
-/// slab. A hash table would copy all entries at once when it grows, and would stall all replicas at the same log entry.
+/// A collection of ended orders of one kind, which are remembered to answer repeated requests. It can have a million
+/// entries, so it uses a slab. A hash table would copy all entries at once when it grows, and would stall all replicas
+/// at the same log entry.
 #[derive(Clone, Debug)]
 pub struct Remembered<T> {
     by_id: Slab<T>,
@@ -72,8 +74,8 @@ impl<T: Ended> Remembered<T> {
         }
     }
 
-    /// Forgets a limited number of the oldest ended orders, if their retention time is over or the collection is too large. Calls
-    /// `forgotten` with each removed order.
+    /// Forgets a limited number of the oldest ended orders, if their retention time is over or the collection is too
+    /// large. Calls `forgotten` with each removed order.
     pub(crate) fn prune(&mut self, now: Timestamp, mut forgotten: impl FnMut(T)) {
         for _ in 0..PRUNED_PER_COMMAND_MAX {
             let Some(oldest) = self.by_age.front().and_then(|id| self.by_id.get(id)) else {

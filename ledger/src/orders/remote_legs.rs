@@ -1,5 +1,5 @@
-//! Holding of an order's legs in other shards, as part of a transaction across shards. The module has both the home shard's requests and
-//! the other shards' handlers.
+//! Holding of an order's legs in other shards, as part of a transaction across shards. The module has both the home
+//! shard's requests and the other shards' handlers.
 
 use std::collections::BTreeMap;
 
@@ -69,7 +69,8 @@ impl Ledger {
         Ok(legs)
     }
 
-    /// Asks other shards to reassign the seats that they hold for the order `before` to the orders in `parts`. Returns the new legs.
+    /// Asks other shards to reassign the seats that they hold for the order `before` to the orders in `parts`. Returns
+    /// the new legs.
     pub(crate) fn ask_to_regroup(
         &mut self,
         before: &Order,
@@ -92,7 +93,8 @@ impl Ledger {
         }
     }
 
-    /// Checks that no leg of a held order is still being pinned or unpinned for an earlier payment. Otherwise the result is `Busy`.
+    /// Checks that no leg of a held order is still being pinned or unpinned for an earlier payment. Otherwise the
+    /// result is `Busy`.
     pub(super) fn check_unpinned(&self, order: &Order) -> Result<(), Rejection> {
         let is_busy = order.legs.iter().enumerate().any(|(number, leg)| {
             let here = self.seats.leg(order.leg_key(number));
@@ -101,7 +103,8 @@ impl Ledger {
         if is_busy { Err(Rejection::Busy) } else { Ok(()) }
     }
 
-    /// Checks a leg that another shard asks this shard to hold. The request must fit the event's plan, and the leg's key must be unused.
+    /// Checks a leg that another shard asks this shard to hold. The request must fit the event's plan, and the leg's
+    /// key must be unused.
     pub(crate) fn check_new_leg(&self, hold: &HoldLeg) -> Result<(), Rejection> {
         let state = self.events.get(&hold.event).ok_or(Rejection::EventUnknown)?;
         check_group_leg(&state.plan, self.shard, &hold.want)?;
@@ -109,7 +112,8 @@ impl Ledger {
         self.seats.check_unused(hold.leg.order, number..number + 1)
     }
 
-    /// Prepares [`Step::Hold`]: holds the seats that a new leg requests, except for those that the legs in `replaced` hold already.
+    /// Prepares [`Step::Hold`]: holds the seats that a new leg requests, except for those that the legs in `replaced`
+    /// hold already.
     pub(crate) fn prepare_hold(
         &mut self,
         hold: &HoldLeg,
@@ -148,8 +152,9 @@ impl Ledger {
         })
     }
 
-    /// Whether the order of a new leg may have another leg in `section`: this one is full, or follows a prepared one. The leg alone then
-    /// does not show whether a replacement adds places, so a phase's share applies to the seats that the buyer does not hold yet.
+    /// Whether the order of a new leg may have another leg in `section`: this one is full, or follows a prepared one.
+    /// The leg alone then does not show whether a replacement adds places, so a phase's share applies to the seats that
+    /// the buyer does not hold yet.
     fn may_share_section(&self, hold: &HoldLeg, section: SectionNo) -> bool {
         let is_sibling = |step: &Step| match step {
             Step::Hold { hold: other, .. } if other.leg.order == hold.leg.order => {
@@ -162,8 +167,8 @@ impl Ledger {
                 || self.prepared_steps().any(|it| is_sibling(&it.step)))
     }
 
-    /// Carries out a prepared [`Step::Hold`]: holds for the new leg all seats that this shard has promised in `grant`. These can include
-    /// seats that are taken over from the legs in `replaced`.
+    /// Carries out a prepared [`Step::Hold`]: holds for the new leg all seats that this shard has promised in `grant`.
+    /// These can include seats that are taken over from the legs in `replaced`.
     pub(crate) fn complete_hold(
         &mut self,
         hold: &HoldLeg,
@@ -187,8 +192,8 @@ impl Ledger {
         self.seats.give_claims(claims, [hold.leg]);
     }
 
-    /// Prepares [`Step::Regroup`], which reassigns held seats from the legs `from` to the legs `to`. The legs need no lock, because only
-    /// their order's home shard changes them.
+    /// Prepares [`Step::Regroup`], which reassigns held seats from the legs `from` to the legs `to`. The legs need no
+    /// lock, because only their order's home shard changes them.
     pub(crate) fn prepare_regroup(&mut self, from: &[LegKey], to: &[HoldLeg]) -> Answer {
         if from.iter().any(|leg| self.seats.leg(*leg).is_none()) {
             return Err(Rejection::HoldExpired);
@@ -220,7 +225,8 @@ impl Ledger {
         let held = self
             .seats
             .hold_promised(&hold, held.generation, now, &mut self.due, self.version);
-        // The decision has arrived long after the order's deadline. The home shard learns of the loss if it tries to pin the leg.
+        // The decision has arrived long after the order's deadline. The home shard learns of the loss if it tries to
+        // pin the leg.
         if held.is_err() {
             self.seats.refuse_future_holds(hold.leg, now);
         }

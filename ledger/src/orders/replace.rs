@@ -1,10 +1,11 @@
 //! Atomic replacement of a buyer's held order by a new order. At any time, the buyer has exactly one of the two orders.
 //!
-//! The new order may contain seats of the earlier order, and limits are checked as if the earlier order had ended. If the new order is
-//! refused, the earlier order is unchanged. Seats that the new order does not keep are released like those of any cancelled order.
+//! The new order may contain seats of the earlier order, and limits are checked as if the earlier order had ended. If
+//! the new order is refused, the earlier order is unchanged. Seats that the new order does not keep are released like
+//! those of any cancelled order.
 //!
-//! If both orders are box office orders, they can have different buyers. A customer at the box office often gives an email address only
-//! after choosing the seats.
+//! If both orders are box office orders, they can have different buyers. A customer at the box office often gives an
+//! email address only after choosing the seats.
 //!
 //! Released seats return at a random moment, so buyers could not reserve their own seats again in two steps. An order
 //! is not changed in place, because prices, payments and idempotency follow from its content.
@@ -18,11 +19,11 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// The number of the sale phase whose seat quota (the share of the seats that the phase may sell) limits the request `want`; 0 if no
-    /// quota applies.
+    /// The number of the sale phase whose seat quota (the share of the seats that the phase may sell) limits the
+    /// request `want`; 0 if no quota applies.
     ///
-    /// A buyer who replaces an order may keep their number of seats even if the quota is used up. No quota therefore applies if all of
-    /// these conditions hold:
+    /// A buyer who replaces an order may keep their number of seats even if the quota is used up. No quota therefore
+    /// applies if all of these conditions hold:
     /// - `want` names its section, and is not a search for the best seats.
     /// - The new order has no more seats in that section than the order `replaced`.
     /// - The same is true of each requested section that shares a capacity pool with that section.
@@ -74,8 +75,9 @@ impl Ledger {
         }
     }
 
-    /// Whether a replacement order would take more seats of a section than it gives up. `seats` are the seats that it requests, and
-    /// `replaced` are the legs of the order that it replaces. Seats that are listed for resale are not counted on either side.
+    /// Whether a replacement order would take more seats of a section than it gives up. `seats` are the seats that it
+    /// requests, and `replaced` are the legs of the order that it replaces. Seats that are listed for resale are not
+    /// counted on either side.
     pub(super) fn adds_places(&self, key: SectionKey, seats: &[SeatNo], replaced: &[HeldLeg]) -> bool {
         let unlisted = |seats: &[SeatNo]| self.seats.unlisted_among(key, seats);
         let freed = replaced.iter().map(|leg| match &leg.seats {
@@ -85,7 +87,8 @@ impl Ledger {
         unlisted(seats) > freed.sum()
     }
 
-    /// Opens an order that replaces the buyer's unpaid order `earlier`. If `earlier` has ended or is paid, there is nothing to replace.
+    /// Opens an order that replaces the buyer's unpaid order `earlier`. If `earlier` has ended or is paid, there is
+    /// nothing to replace.
     pub(super) fn open_instead(&mut self, open: &OpenOrder, earlier: OrderId, now: Timestamp) -> Outcome {
         let known = self.orders.get(&earlier);
         let by_office = open.office.is_some() && self.version >= version::OFFICE_ORDERS_REPLACED;

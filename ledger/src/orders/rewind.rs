@@ -10,8 +10,8 @@ use crate::payments::BuyerAction;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Adjusts the deadlines of all unsold orders after the ledger's clock was set back. The deadlines of their legs are not adjusted,
-    /// because an order releases its legs anyway when it expires.
+    /// Adjusts the deadlines of all unsold orders after the ledger's clock was set back. The deadlines of their legs
+    /// are not adjusted, because an order releases its legs anyway when it expires.
     pub(crate) fn rewind_orders(&mut self, rewind: Rewind) {
         let unsold = |order: &Order| (!order.is_sold()).then_some(order.id);
         let mut ids = self.orders.find_some(usize::MAX, unsold);

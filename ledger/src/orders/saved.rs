@@ -26,28 +26,29 @@ pub struct SavedOrder {
     pub event: EventId,
     pub buyer: BuyerId,
     pub pass_index: Option<u64>,
-    /// The owner of the queue pass with which the seats were reserved, if that person is not the order's buyer. See [`Order::pass_owner`].
+    /// The owner of the queue pass with which the seats were reserved, if that person is not the order's buyer. See
+    /// [`Order::pass_owner`].
     pub pass_owner: Option<PassOwner>,
-    /// The time at which the order was opened. When the order's hold is extended after an outage, this time is moved later by the same
-    /// amount.
+    /// The time at which the order was opened. When the order's hold is extended after an outage, this time is moved
+    /// later by the same amount.
     pub opened_at: Timestamp,
     pub opened_s: OpenedAt,
     pub until: Timestamp,
     pub legs: Vec<SavedOrderLeg>,
     pub state: OrderState,
     pub attempts: u8,
-    /// The payment method of the payment attempt that is about to begin. It is set only while the order's legs are being pinned for that
-    /// attempt, and is empty otherwise.
+    /// The payment method of the payment attempt that is about to begin. It is set only while the order's legs are
+    /// being pinned for that attempt, and is empty otherwise.
     pub method: String,
     pub buyer_action: Option<BuyerAction>,
     pub mail: OrderMail,
     pub mail_number: MailNumber,
     pub provider_time: ProviderTime,
-    /// The ticket type and price of each seat, listed leg by leg. The list is empty if every seat has the ordinary ticket type and costs
-    /// the price per seat that its leg states.
+    /// The ticket type and price of each seat, listed leg by leg. The list is empty if every seat has the ordinary
+    /// ticket type and costs the price per seat that its leg states.
     pub seat_prices: Vec<SeatPrice>,
-    /// For each leg, the prices that the ticket types other than the ordinary one had when the seats were reserved. Empty unless the
-    /// event's prices have been corrected since then.
+    /// For each leg, the prices that the ticket types other than the ordinary one had when the seats were reserved.
+    /// Empty unless the event's prices have been corrected since then.
     pub shown_prices: Vec<Vec<Money>>,
     pub voucher: Option<VoucherUse>,
     /// Whether the box office has opened the order.
@@ -78,7 +79,8 @@ pub struct SavedOrderLeg {
     pub returned: SeatMask,
 }
 
-/// The request for a leg's seats, as a snapshot stores it. For a leg that is already held, only a hash of the request may be stored.
+/// The request for a leg's seats, as a snapshot stores it. For a leg that is already held, only a hash of the request
+/// may be stored.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum SavedWant {
     Full(Want),

@@ -8,7 +8,8 @@ use crate::ids::Timestamp;
 use crate::outcome::HeldLeg;
 
 impl Order {
-    /// Creates a paid box office order. `held` has the seats for each request in `wants`. The caller records the payments.
+    /// Creates a paid box office order. `held` has the seats for each request in `wants`. The caller records the
+    /// payments.
     pub(crate) fn sold(reference: OrderRef, wants: &[LegWant], held: &[HeldLeg], now: Timestamp, version: u16) -> Self {
         let open = OpenOrder {
             order: reference.order,

@@ -1,5 +1,5 @@
-//! The table of a shard's orders, except those that have ended unpaid. Its indexes, such as the index by event, are derived from the orders
-//! and from the rules of their events.
+//! The table of a shard's orders, except those that have ended unpaid. Its indexes, such as the index by event, are
+//! derived from the orders and from the rules of their events.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,20 +9,20 @@ use crate::ids::{BuyerId, EventId, OrderId};
 use crate::slab::Slab;
 use crate::slot_sets::SlotSets;
 
-/// All orders of a shard that are not closed. For reading, the table dereferences to the slab that stores the orders. An order's event and
-/// the owner of its queue pass must not change while it is in the table, because both are indexed.
+/// All orders of a shard that are not closed. For reading, the table dereferences to the slab that stores the orders.
+/// An order's event and the owner of its queue pass must not change while it is in the table, because both are indexed.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct OrderTable {
     orders: Slab<Order>,
     by_event: SlotSets<EventId>,
     cancelled: BTreeSet<EventId>,
-    /// Index of the orders that belong to a cancelled event and whose refund has not begun. When an order's refund begins, the order is
-    /// inserted into the table again, which removes it from this index.
+    /// Index of the orders that belong to a cancelled event and whose refund has not begun. When an order's refund
+    /// begins, the order is inserted into the table again, which removes it from this index.
     to_end: SlotSets<EventId>,
     /// Index of orders by buyer, only for events with areas: the low 32 bits of the buyer's id, and the order's slot.
     by_buyer: BTreeMap<EventId, BTreeSet<(u32, u32)>>,
-    /// Index of the orders whose seats were reserved with the queue pass of a person other than the buyer. Each entry has the event, the
-    /// owner of the pass, and the order's slot in the order table.
+    /// Index of the orders whose seats were reserved with the queue pass of a person other than the buyer. Each entry
+    /// has the event, the owner of the pass, and the order's slot in the order table.
     by_pass_owner: BTreeSet<(EventId, PassOwner, u32)>,
 }
 

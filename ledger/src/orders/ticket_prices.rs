@@ -34,8 +34,8 @@ impl Order {
             .filter_map(|place| self.price_at(place))
     }
 
-    /// Sets the ticket type and price of each place of the order. To save memory, nothing is stored if every place has the ordinary type
-    /// and the price of its leg.
+    /// Sets the ticket type and price of each place of the order. To save memory, nothing is stored if every place has
+    /// the ordinary type and the price of its leg.
     pub(crate) fn store_prices(&mut self, prices: Vec<SeatPrice>) {
         self.set_seat_prices(Vec::new());
         if !self.prices_of(PlaceMask::ALL).eq(prices.iter().copied()) {
@@ -43,8 +43,8 @@ impl Order {
         }
     }
 
-    /// The total price of the selected `seats` in the order's leg with the index `leg`. It is 0 as long as the leg's seats are not held
-    /// yet.
+    /// The total price of the selected `seats` in the order's leg with the index `leg`. It is 0 as long as the leg's
+    /// seats are not held yet.
     pub(crate) fn price_of(&self, leg: usize, seats: SeatMask) -> Money {
         if self.seat_prices().is_empty() {
             return self.legs[leg].price_of(seats.count());
@@ -53,9 +53,9 @@ impl Order {
         prices.fold(Money::ZERO, |sum, seat| sum.saturating_add(seat.price))
     }
 
-    /// The store credit that goes back to the buyer when the tickets at `places` are refunded. `kept_share` is the organizer's fee in
-    /// hundredths of a percent. Example: a ticket was paid with a credit of 20, and `kept_share` is 1,000 (10 %). The buyer gets a credit
-    /// of 18 back.
+    /// The store credit that goes back to the buyer when the tickets at `places` are refunded. `kept_share` is the
+    /// organizer's fee in hundredths of a percent. Example: a ticket was paid with a credit of 20, and `kept_share` is
+    /// 1,000 (10 %). The buyer gets a credit of 18 back.
     pub fn credit_of(&self, places: PlaceMask, kept_share: u16) -> Money {
         let seats = self.prices_of(places);
         let back = seats.map(|seat| seat.credit - kept_part(seat.credit, kept_share));

@@ -6,8 +6,8 @@ use crate::outcome::{Outcome, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Handles [`Command::SetTicketTypes`](crate::Command::SetTicketTypes): sets the ticket type of each seat of a held order,
-    /// and prices it again.
+    /// Handles [`Command::SetTicketTypes`](crate::Command::SetTicketTypes): sets the ticket type of each seat of a held
+    /// order, and prices it again.
     pub(crate) fn set_ticket_types(&mut self, id: OrderId, buyer: BuyerId, types: &[u8]) -> Outcome {
         let event = self.changeable_order(id, buyer)?.event;
         let state = self.events.get(&event).ok_or(Rejection::EventUnknown)?;
@@ -19,8 +19,8 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// The buyer's held order, provided that its price and its buyer can still be changed. The order is rejected if it is being paid or
-    /// waits for a bank transfer.
+    /// The buyer's held order, provided that its price and its buyer can still be changed. The order is rejected if it
+    /// is being paid or waits for a bank transfer.
     pub(crate) fn changeable_order(&self, id: OrderId, buyer: BuyerId) -> Result<&Order, Rejection> {
         match self.own_held_order(id, buyer)? {
             order if order.is_by_bank_transfer() => Err(Rejection::OrderAwaitsTransfer),

@@ -9,8 +9,8 @@ use crate::limits::*;
 use crate::outcome::Rejection;
 use crate::version::LARGE_ORDERS;
 
-/// Checks all legs of the request `open`, and returns the number of requested tickets without extras. This number must not exceed `max`. If
-/// several checks fail, the result is the reason that [`Rejection`] lists first.
+/// Checks all legs of the request `open`, and returns the number of requested tickets without extras. This number must
+/// not exceed `max`. If several checks fail, the result is the reason that [`Rejection`] lists first.
 pub(crate) fn check_order(plan: &EventPlan, open: &OpenOrder, max: u16, version: u16) -> Result<u16, Rejection> {
     let extras = plan.extras_among(&open.legs);
     let places_max = max.saturating_add(extras);
@@ -38,8 +38,8 @@ pub(crate) fn check_legs(plan: &EventPlan, legs: &[LegWant], max: u16) -> Result
     count_seats(plan, legs, max)
 }
 
-/// Checks the legs of a buyer's order. All its seats can be in one section, whose numbered seats continue in a further leg only after a
-/// full one. Other shards rely on this to recognize such a section (`remote_legs.rs`).
+/// Checks the legs of a buyer's order. All its seats can be in one section, whose numbered seats continue in a further
+/// leg only after a full one. Other shards rely on this to recognize such a section (`remote_legs.rs`).
 fn check_filled_legs(plan: &EventPlan, legs: &[LegWant], max: u16) -> Result<u16, Rejection> {
     let continues = |earlier: &Want, later: &Want| match (earlier, later) {
         (Want::Seats { seats: full, .. }, Want::Seats { seats, .. }) => {
@@ -59,9 +59,9 @@ fn check_filled_legs(plan: &EventPlan, legs: &[LegWant], max: u16) -> Result<u16
     count_seats(plan, legs, max)
 }
 
-/// Checks the requested legs of an order that may be as large as a group booking, such as a box office order. Returns the number of seats.
-/// Unlike [`check_legs`], it allows all seats of the order to be in one section. Numbered seats of a section may be spread over several
-/// legs, but its standing places must be in one leg.
+/// Checks the requested legs of an order that may be as large as a group booking, such as a box office order. Returns
+/// the number of seats. Unlike [`check_legs`], it allows all seats of the order to be in one section. Numbered seats of
+/// a section may be spread over several legs, but its standing places must be in one leg.
 pub(crate) fn check_group_legs(plan: &EventPlan, legs: &[LegWant]) -> Result<u16, Rejection> {
     let mut named = BTreeSet::new();
     let is_distinct = |leg: &LegWant| match &leg.want {

@@ -33,7 +33,8 @@ impl AttemptKey {
 pub struct Attempt {
     /// Number of the attempt in its order, from 1. It also encodes the [`PaymentKind`].
     pub number: u8,
-    /// The amount of the payment. It shrinks when a part is split off: a refund of 30 from a payment of 100 leaves 70 here.
+    /// The amount of the payment. It shrinks when a part is split off: a refund of 30 from a payment of 100 leaves 70
+    /// here.
     pub amount: Money,
     /// ISO 4217 code of the currency.
     pub currency: [u8; 3],
@@ -45,14 +46,14 @@ pub struct Attempt {
     pub unknown: bool,
     /// Whether the provider ever confirmed a capture.
     pub captured: bool,
-    /// When the attempt entered its present state. Pending calls to the payment provider are sorted by this time, and the oldest is made
-    /// first.
+    /// When the attempt entered its present state. Pending calls to the payment provider are sorted by this time, and
+    /// the oldest is made first.
     pub since: Timestamp,
     pub opened_s: OpenedAt,
 }
 
-/// The state of a payment attempt. Some states require the payment worker to make a call to the provider. The comments of those variants
-/// name that call after the word "Pending".
+/// The state of a payment attempt. Some states require the payment worker to make a call to the provider. The comments
+/// of those variants name that call after the word "Pending".
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum AttemptState {
     /// The provider has to authorize the payment. Pending: authorize.
@@ -72,34 +73,37 @@ pub enum AttemptState {
     Settled,
     /// The buyer has to act before the payment is authorized, for example confirm it with their bank.
     AwaitingBuyer,
-    /// The authorization continues after the buyer was asked to confirm the payment. The worker has to call authorize again, with the data
-    /// that the buyer's browser brought back from the bank. That data is stored in [`RareFields::method`].
+    /// The authorization continues after the buyer was asked to confirm the payment. The worker has to call authorize
+    /// again, with the data that the buyer's browser brought back from the bank. That data is stored in
+    /// [`RareFields::method`].
     Resuming,
     /// The provider has accepted the refund and carries it out later. The worker asks for its outcome after a pause.
     RefundAccepted,
     /// The refund has failed. It begins again after a pause, or when the organizer asks for it.
     RefundFailed,
-    /// The money has left the order without a refund by the provider. For example, the organizer has paid it out after a failed refund,
-    /// or an exchange has used it to pay for another order.
+    /// The money has left the order without a refund by the provider. For example, the organizer has paid it out after
+    /// a failed refund, or an exchange has used it to pay for another order.
     ReturnedOtherwise,
-    /// Money of returned tickets that the organizer retains, as a fee or in exchange for credit. It is not refunded. Example: a ticket of
-    /// 50 is returned with a fee of 5, so a part of 5 has this state.
+    /// Money of returned tickets that the organizer retains, as a fee or in exchange for credit. It is not refunded.
+    /// Example: a ticket of 50 is returned with a fee of 5, so a part of 5 has this state.
     Kept,
-    /// The money is owed to the buyer until a clerk pays it out. It was paid at the box office, or the provider cannot refund it.
+    /// The money is owed to the buyer until a clerk pays it out. It was paid at the box office, or the provider cannot
+    /// refund it.
     Owed,
     /// The buyer's bank has taken this part of the payment back, so it cannot be refunded.
     ChargedBack,
-    /// The refund waits while the order is suspended, for example until the provider has repeated a failed capture. No call to the provider
-    /// is pending.
+    /// The refund waits while the order is suspended, for example until the provider has repeated a failed capture. No
+    /// call to the provider is pending.
     RefundSuspended,
 }
 
 impl AttemptState {
-    /// The states in which money is due to the buyer, but the provider is not currently refunding it. If the buyer gets money through a
-    /// chargeback or a refund in the provider's dashboard, that amount first settles the money in these states.
+    /// The states in which money is due to the buyer, but the provider is not currently refunding it. If the buyer gets
+    /// money through a chargeback or a refund in the provider's dashboard, that amount first settles the money in these
+    /// states.
     ///
-    /// Example: an order has a failed refund of 30, and then a chargeback of 50. The chargeback settles the 30, and only the other 20 are
-    /// taken from the order's remaining payment.
+    /// Example: an order has a failed refund of 30, and then a chargeback of 50. The chargeback settles the 30, and
+    /// only the other 20 are taken from the order's remaining payment.
     pub(super) const UNPAID: [Self; 3] = [Self::Owed, Self::RefundFailed, Self::RefundSuspended];
 }
 
@@ -128,7 +132,8 @@ impl Attempt {
         PaymentKind::of(self.number)
     }
 
-    /// The box office's till that has taken the money. `None` if the provider has taken it, or if it came from an exchange of tickets.
+    /// The box office's till that has taken the money. `None` if the provider has taken it, or if it came from an
+    /// exchange of tickets.
     pub fn till(&self) -> Option<Till> {
         Till::parse(&self.reference)
     }
@@ -138,8 +143,8 @@ impl Attempt {
         self.till().is_none() && exchanged_method(&self.reference).is_none()
     }
 
-    /// The payment method with which the box office took the money, also if an exchange has since moved that money to this order. `None`
-    /// for online payments.
+    /// The payment method with which the box office took the money, also if an exchange has since moved that money to
+    /// this order. `None` for online payments.
     pub(crate) fn office_way(&self) -> Option<OfficeWay> {
         match exchanged_method(&self.reference) {
             Some(name) => OfficeWay::parse(name),
@@ -149,9 +154,9 @@ impl Attempt {
 
     /// The state in which a refund of this payment begins.
     ///
-    /// The provider cannot refund a payment that was not made online, such as cash at a till. From cluster version 5 on, such a refund
-    /// begins as `Owed`, so a clerk has to pay the money out. Every other refund begins in the state `online`, which the caller gets from
-    /// [`Ledger::new_refund_call`](crate::Ledger::new_refund_call).
+    /// The provider cannot refund a payment that was not made online, such as cash at a till. From cluster version 5
+    /// on, such a refund begins as `Owed`, so a clerk has to pay the money out. Every other refund begins in the state
+    /// `online`, which the caller gets from [`Ledger::new_refund_call`](crate::Ledger::new_refund_call).
     pub(crate) fn refund_state(&self, version: u16, online: AttemptState) -> AttemptState {
         if version >= version::JOURNAL && !self.is_online() && !planted!(DebtBookedAsPaid) {
             AttemptState::Owed
@@ -213,14 +218,16 @@ impl Attempt {
         }
     }
 
-    /// Whether the provider may still authorize this payment: no successful authorization is recorded, and the attempt has not ended.
+    /// Whether the provider may still authorize this payment: no successful authorization is recorded, and the attempt
+    /// has not ended.
     pub(super) fn awaits_authorization(&self) -> bool {
         use AttemptState::{Authorizing, AwaitingBuyer, Cancelling, Resuming};
         matches!(self.state, Authorizing | AwaitingBuyer | Resuming)
             || self.state == Cancelling && !self.reference.has_payment_id()
     }
 
-    /// Whether the refund is paused: the provider has accepted it for later, or it has failed. No call is pending meanwhile.
+    /// Whether the refund is paused: the provider has accepted it for later, or it has failed. No call is pending
+    /// meanwhile.
     pub(super) fn is_paused(&self) -> bool {
         matches!(self.state, AttemptState::RefundAccepted | AttemptState::RefundFailed)
     }
@@ -244,15 +251,15 @@ impl Attempt {
         self.state == AttemptState::RefundFailed
     }
 
-    /// The time at which the provider is next called about this refund: to retry it if it has failed, or to ask for its outcome if it was
-    /// accepted for later. `None` in all other states.
+    /// The time at which the provider is next called about this refund: to retry it if it has failed, or to ask for its
+    /// outcome if it was accepted for later. `None` in all other states.
     pub(crate) fn refund_due(&self) -> Option<Timestamp> {
         let details = self.rare.refund().filter(|_| self.is_paused());
         details.map(|details| details.next)
     }
 
-    /// Whether `result` is a successful authorization or capture that this attempt has already recorded. It is `false` for all other
-    /// answers, such as refusals, and late authorizations of an order that has ended.
+    /// Whether `result` is a successful authorization or capture that this attempt has already recorded. It is `false`
+    /// for all other answers, such as refusals, and late authorizations of an order that has ended.
     pub(super) fn is_recorded(&self, step: PaymentStep, result: &PaymentResult) -> bool {
         let PaymentResult::Done { reference } = result else {
             return false;
@@ -273,8 +280,8 @@ impl Attempt {
         self.since = now;
     }
 
-    /// Applies the provider's answer to this attempt, and returns its effect on the order; `None` if the answer is stale and changed
-    /// nothing. `live` is `true` if the order is not closed and awaits this attempt.
+    /// Applies the provider's answer to this attempt, and returns its effect on the order; `None` if the answer is
+    /// stale and changed nothing. `live` is `true` if the order is not closed and awaits this attempt.
     pub(super) fn apply_answer(
         &mut self,
         step: PaymentStep,

@@ -1,8 +1,9 @@
 //! Payments that the buyer has to confirm, for example with 3-D Secure.
 //!
-//! The order's legs stay pinned while it waits. The confirmation has its own deadline, which is not extended if the buyer returns without
-//! confirming. At the deadline, the provider is asked for the outcome once more, because the buyer may have confirmed and then closed the
-//! page. If the payment is still unconfirmed, it is cancelled. The order does not end before the provider has confirmed that cancellation.
+//! The order's legs stay pinned while it waits. The confirmation has its own deadline, which is not extended if the
+//! buyer returns without confirming. At the deadline, the provider is asked for the outcome once more, because the
+//! buyer may have confirmed and then closed the page. If the payment is still unconfirmed, it is cancelled. The order
+//! does not end before the provider has confirmed that cancellation.
 
 use super::attempt::{AttemptKey, AttemptState};
 use super::{BuyerAction, PaymentResult};
@@ -67,8 +68,8 @@ impl Ledger {
         }
     }
 
-    /// Handles [`Command::ResumePayment`](crate::Command::ResumePayment): asks the payment provider for the outcome of a payment that
-    /// needed the buyer's confirmation, such as 3-D Secure.
+    /// Handles [`Command::ResumePayment`](crate::Command::ResumePayment): asks the payment provider for the outcome of
+    /// a payment that needed the buyer's confirmation, such as 3-D Secure.
     pub(crate) fn resume_payment(&mut self, id: OrderId, buyer: BuyerId, proof: &str, now: Timestamp) -> Outcome {
         if proof.len() > PAYMENT_METHOD_BYTES_MAX {
             return Err(Rejection::TextTooLong);
@@ -79,7 +80,8 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// Handles [`Command::AbandonPayment`](crate::Command::AbandonPayment): cancels a payment that waits for its buyer's confirmation.
+    /// Handles [`Command::AbandonPayment`](crate::Command::AbandonPayment): cancels a payment that waits for its
+    /// buyer's confirmation.
     pub(crate) fn abandon_payment(&mut self, id: OrderId, buyer: BuyerId, now: Timestamp) -> Outcome {
         if self.is_awaiting(id, buyer)? {
             self.cancel_payment(id, now);
@@ -87,7 +89,8 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// Whether the order's payment waits for the buyer's confirmation. Rejects an unknown order, and an order of another buyer.
+    /// Whether the order's payment waits for the buyer's confirmation. Rejects an unknown order, and an order of
+    /// another buyer.
     fn is_awaiting(&self, id: OrderId, buyer: BuyerId) -> Result<bool, Rejection> {
         let (owner, state) = match self.orders.get(&id) {
             Some(order) => (order.buyer, Some(order.state())),
@@ -103,8 +106,8 @@ impl Ledger {
         }
     }
 
-    /// Resumes an authorization that has waited for the buyer's confirmation, so that the payment worker asks the provider for its outcome.
-    /// `proof` is the data that the buyer's browser brought back from the bank.
+    /// Resumes an authorization that has waited for the buyer's confirmation, so that the payment worker asks the
+    /// provider for its outcome. `proof` is the data that the buyer's browser brought back from the bank.
     pub(crate) fn ask_about_action(&mut self, id: OrderId, proof: &str, now: Timestamp) {
         let Some(order) = self.orders.get_mut(&id) else {
             return;
@@ -124,8 +127,8 @@ impl Ledger {
         });
     }
 
-    /// Handles the provider's confirmation that an authorization is cancelled. Normally the order ends. It returns to the held state
-    /// instead, so that the buyer can pay again, if all of these conditions hold:
+    /// Handles the provider's confirmation that an authorization is cancelled. Normally the order ends. It returns to
+    /// the held state instead, so that the buyer can pay again, if all of these conditions hold:
     /// - The order's deadline has not passed.
     /// - The order has payment attempts left.
     /// - The cancelled payment was waiting for the buyer's confirmation, or the order is waiting for a bank transfer.

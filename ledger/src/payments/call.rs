@@ -27,7 +27,8 @@ pub enum PaymentResult {
     },
     /// The call certainly had no effect and never will.
     Refused { reason: String },
-    /// The authorization continues after the buyer has acted, for example confirmed it with their bank. No other call has this result.
+    /// The authorization continues after the buyer has acted, for example confirmed it with their bank. No other call
+    /// has this result.
     BuyerMustAct {
         /// The provider's id of the payment.
         reference: PaymentRef,
@@ -75,35 +76,37 @@ pub struct PaymentDue {
     pub step: PaymentStep,
     /// Number of the payment attempt; part of the idempotency key.
     pub attempt: u8,
-    /// When the order was opened, in seconds since the Unix epoch. This time is part of the payment call's idempotency key. It is 0 for
-    /// orders that were opened by older releases of Usher, which did not record the time.
+    /// When the order was opened, in seconds since the Unix epoch. This time is part of the payment call's idempotency
+    /// key. It is 0 for orders that were opened by older releases of Usher, which did not record the time.
     pub opened_s: u32,
-    /// The amount to authorize, capture or refund. It is 0 if the payment belongs to no known order. For an amount of 0, the provider gives
-    /// the whole payment back to the buyer.
+    /// The amount to authorize, capture or refund. It is 0 if the payment belongs to no known order. For an amount of
+    /// 0, the provider gives the whole payment back to the buyer.
     pub amount: Money,
     /// ISO 4217 code of the currency.
     pub currency: [u8; 3],
-    /// The buyer's opaque payment method. If `resumes` is set, it is the data that the buyer's browser brought back from the bank.
+    /// The buyer's opaque payment method. If `resumes` is set, it is the data that the buyer's browser brought back
+    /// from the bank.
     pub method: String,
     /// The provider's id of the payment; empty until it is known.
     pub reference: PaymentRef,
-    /// Whether an earlier try of this call had an unknown outcome. If so, the worker must look the payment up at the provider before it
-    /// repeats the call with the same idempotency key.
+    /// Whether an earlier try of this call had an unknown outcome. If so, the worker must look the payment up at the
+    /// provider before it repeats the call with the same idempotency key.
     pub unknown: bool,
     /// Whether this authorization has begun and continues after the buyer has acted.
     pub resumes: bool,
     /// For a refund of single tickets, their places in the order. They are part of the idempotency key.
     pub seats: PlaceMask,
-    /// A number that distinguishes the idempotency keys of an order's refunds. It is random from cluster version 8 on, and before that
-    /// the sum of two values:
+    /// A number that distinguishes the idempotency keys of an order's refunds. It is random from cluster version 8 on,
+    /// and before that the sum of two values:
     /// - the id of the clerk's request, if a clerk refunds an amount without returning tickets;
     /// - the amount, in minor units, that had already been refunded in the provider's dashboard when this refund began.
     pub request: u64,
-    /// Whether parts of the payment are refunded separately or retained, so that this refund must name its amount. Example: of a payment of
-    /// 100, a fee of 10 is retained. The refund is for 90, although the provider still has 100.
+    /// Whether parts of the payment are refunded separately or retained, so that this refund must name its amount.
+    /// Example: of a payment of 100, a fee of 10 is retained. The refund is for 90, although the provider still
+    /// has 100.
     pub has_parts: bool,
-    /// How often this refund has failed. The number is part of the idempotency key, so that each retry has a new key. With the same key,
-    /// the provider would only repeat its earlier refusal.
+    /// How often this refund has failed. The number is part of the idempotency key, so that each retry has a new key.
+    /// With the same key, the provider would only repeat its earlier refusal.
     pub failures: u8,
     /// What a refund is for.
     pub claim: Claim,

@@ -1,14 +1,17 @@
-//! Division of losses between an order and the new orders that its exchanges have opened (ADR 0111). A loss is a chargeback, a failed
-//! direct debit or a refund in the provider's dashboard.
+//! Division of losses between an order and the new orders that its exchanges have opened (ADR 0111). A loss is a
+//! chargeback, a failed direct debit or a refund in the provider's dashboard.
 //!
-//! An exchange *carries* money from the original order to a new order, but the payment provider reports losses only for the original order.
-//! The original order therefore divides each loss as if it still had all its tickets. It stores each new order's part of the loss in its
-//! link to that order. The new order records that part against the account `Exchanges`, and divides it in the same way if its own tickets
-//! were exchanged again.
+//! An exchange *carries* money from the original order to a new order, but the payment provider reports losses only for
+//! the original order. The original order therefore divides each loss as if it still had all its tickets. It stores
+//! each new order's part of the loss in its link to that order. The new order records that part against the account
+//! `Exchanges`, and divides it in the same way if its own tickets were exchanged again.
 //!
-//! Example: order A has paid 100 for two tickets of 50. One ticket is exchanged, which carries 50 to order B. The bank then charges back
-//! 80. A bears 50, all the money of its remaining ticket, and stores 30 in its link to B. The command `CarryLoss` records a chargeback of
-//! 30 in B, so a later refund of B's ticket returns only 20. The buyer has then received 80 + 20, exactly what they paid.
+//! Example: order A has paid 100 for two tickets of 50. One ticket is exchanged, which carries 50 to order B. The bank
+//! then charges back
+//! 80. A bears 50, all the money of its remaining ticket, and stores 30 in its link to B. The command `CarryLoss`
+//!     records a chargeback of
+//! 30 in B, so a later refund of B's ticket returns only 20. The buyer has then received 80 + 20, exactly what they
+//! paid.
 
 use super::refunds::Voiding;
 use super::{Attempt, AttemptKey, AttemptState, DisputeStatus, OwnMoney, RefundDetails, Share};
@@ -21,18 +24,19 @@ use crate::outcome::{Outcome, Rejection};
 use crate::state::Ledger;
 use crate::version;
 
-/// The dispute id under which the new order of a ticket exchange records its share of the old order's chargebacks. The new order bears such
-/// a share because it was paid with the old order's money.
+/// The dispute id under which the new order of a ticket exchange records its share of the old order's chargebacks. The
+/// new order bears such a share because it was paid with the old order's money.
 const CHARGEBACK_ID: &str = "exchange:chargeback";
 const BOUNCE_ID: &str = "exchange:bounce";
 
 impl Ledger {
-    /// Splits the money that a ticket exchange has moved from an old order to the new order `order` into three amounts: money that is owed
-    /// to the buyer (`owed`), money that pays for valid tickets (`held`), and money that has become store credit (`credited`). Example: the
-    /// new order got 100 for two tickets of 50, and one ticket was returned for credit. So 50 are `held` and 50 are `credited`.
+    /// Splits the money that a ticket exchange has moved from an old order to the new order `order` into three amounts:
+    /// money that is owed to the buyer (`owed`), money that pays for valid tickets (`held`), and money that has become
+    /// store credit (`credited`). Example: the new order got 100 for two tickets of 50, and one ticket was returned for
+    /// credit. So 50 are `held` and 50 are `credited`.
     ///
-    /// If tickets of `order` were exchanged again, `further` has the same amounts for those later orders, and they are included in the
-    /// result.
+    /// If tickets of `order` were exchanged again, `further` has the same amounts for those later orders, and they are
+    /// included in the result.
     pub fn carried_money(&self, order: &Order, further: &[CarriedMoney]) -> CarriedMoney {
         let shares = self.shares(order, further, false);
         let sum = |of: fn(&Share) -> Money| shares.iter().map(of).sum::<Money>();
@@ -46,9 +50,9 @@ impl Ledger {
         }
     }
 
-    /// Whether the order `new` may still have to record a loss. `new` was opened by an exchange and paid with money from `order`. It
-    /// therefore bears a part of any dispute of `order`, and of any refund of `order` in the provider's dashboard. `known` is the loss that
-    /// `new` has recorded so far.
+    /// Whether the order `new` may still have to record a loss. `new` was opened by an exchange and paid with money
+    /// from `order`. It therefore bears a part of any dispute of `order`, and of any refund of `order` in the
+    /// provider's dashboard. `known` is the loss that `new` has recorded so far.
     ///
     /// Example: the result is `true` if `order` has assigned 30 of a chargeback to `new`, and `known` is still 0.
     pub fn may_have_unrecorded_loss(&self, order: &Order, new: OrderId, known: CarriedLoss) -> bool {
@@ -65,8 +69,9 @@ impl Ledger {
             || self.has_refunded_exchange(order)
     }
 
-    /// Whether a loss on the payment of `order` may also affect the order `new`, for which tickets of `order` were exchanged. That is the
-    /// case if the payment has had a dispute or a refund in the provider's dashboard, and `new` still has money from that payment.
+    /// Whether a loss on the payment of `order` may also affect the order `new`, for which tickets of `order` were
+    /// exchanged. That is the case if the payment has had a dispute or a refund in the provider's dashboard, and `new`
+    /// still has money from that payment.
     ///
     /// Example: of a payment of 100, an exchange has moved 50 to `new`. After a chargeback of 20, the result is `true`.
     pub fn has_loss_beside(&self, order: &Order, new: OrderId) -> bool {
@@ -81,11 +86,12 @@ impl Ledger {
 
     /// Lists how much money each ticket exchange has moved from `order` to a new order, oldest exchange first.
     ///
-    /// Each amount is divided into money that is owed to the buyer, money that pays for valid tickets, and money that has become store
-    /// credit. `carried` supplies this division. If a new order is missing in `carried`, all of its money counts as paying for tickets.
+    /// Each amount is divided into money that is owed to the buyer, money that pays for valid tickets, and money that
+    /// has become store credit. `carried` supplies this division. If a new order is missing in `carried`, all of its
+    /// money counts as paying for tickets.
     ///
-    /// If `less_disputes` is set, money that disputes have taken is subtracted. Example: an exchange has moved 50, and a chargeback has
-    /// taken 30 of them. The result is 20 with `less_disputes`, and 50 without.
+    /// If `less_disputes` is set, money that disputes have taken is subtracted. Example: an exchange has moved 50, and
+    /// a chargeback has taken 30 of them. The result is 20 with `less_disputes`, and 50 without.
     pub(crate) fn shares(&self, order: &Order, carried: &[CarriedMoney], less_disputes: bool) -> Vec<Share> {
         let share = |link: &ExchangeLink| {
             let disputed = if less_disputes {
@@ -118,8 +124,8 @@ impl Ledger {
         links.map(share).collect()
     }
 
-    /// The parts of an order's payment that the exchange `link` has moved to its new order, with their amounts. Parts that were refunded
-    /// afterwards are left out.
+    /// The parts of an order's payment that the exchange `link` has moved to its new order, with their amounts. Parts
+    /// that were refunded afterwards are left out.
     pub(crate) fn carried_parts(&self, order: &Order, link: &ExchangeLink) -> Vec<(AttemptKey, Money)> {
         let is_carried = |part: &Attempt| {
             part.rare.refund().is_some_and(|it| {
@@ -136,12 +142,12 @@ impl Ledger {
         parts.iter().map(|(_, amount)| amount).sum()
     }
 
-    /// Divides an order's disputed amount between that order and the new orders for which its tickets were exchanged. Returns the loss of
-    /// each new order, oldest first.
+    /// Divides an order's disputed amount between that order and the new orders for which its tickets were exchanged.
+    /// Returns the loss of each new order, oldest first.
     ///
     /// An amount that is already deducted from an order stays with that order. The rest is taken in the sequence of
-    /// [`Self::cover_disputes`]. Example: of a payment of 100, an exchange has moved 50 to a new order. Of a chargeback of 80, the old
-    /// order bears 50 and the new order 30.
+    /// [`Self::cover_disputes`]. Example: of a payment of 100, an exchange has moved 50 to a new order. Of a chargeback
+    /// of 80, the old order bears 50 and the new order 30.
     fn divide_disputes(&self, order: &Order, carried: &[CarriedMoney]) -> Vec<CarriedLoss> {
         use AttemptState::{Captured, Kept, RefundAccepted, Refunding};
         let shares = self.shares(order, carried, false).into_iter();
@@ -191,19 +197,21 @@ impl Ledger {
         self.change_carried_losses(id, |loss| *loss = losses.next().unwrap_or(*loss));
     }
 
-    /// Whether an order's disputes have to be divided anew between that order and the new orders for which its tickets were exchanged.
+    /// Whether an order's disputes have to be divided anew between that order and the new orders for which its tickets
+    /// were exchanged.
     ///
-    /// Example: a chargeback of 50 was assigned to a new order that had no money left. Later a refund of 50 fails in the old order, which
-    /// then owes the buyer 50. The chargeback should be set against that owed money instead, so the result is `true`.
+    /// Example: a chargeback of 50 was assigned to a new order that had no money left. Later a refund of 50 fails in
+    /// the old order, which then owes the buyer 50. The chargeback should be set against that owed money instead, so
+    /// the result is `true`.
     pub fn has_misplaced_dispute(&self, order: &Order, carried: &[CarriedMoney]) -> bool {
         let losses = self.divide_disputes(order, carried).into_iter();
         let mut links = losses.zip(order.later_exchanges());
         links.any(|(loss, link)| loss != link.loss)
     }
 
-    /// Records that a refund in the payment provider's dashboard has returned money which exchanges had already moved from this order to
-    /// new orders. `amounts` has the refunded amount for each exchange, oldest first. Example: with `[20]`, the new order of the first
-    /// exchange loses 20.
+    /// Records that a refund in the payment provider's dashboard has returned money which exchanges had already moved
+    /// from this order to new orders. `amounts` has the refunded amount for each exchange, oldest first. Example: with
+    /// `[20]`, the new order of the first exchange loses 20.
     pub(crate) fn carry_refund(&mut self, id: OrderId, amounts: &[Money]) -> Result<(), Rejection> {
         let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
         let payer = self.dashboard_payer(order);
@@ -221,11 +229,11 @@ impl Ledger {
         Ok(())
     }
 
-    /// Gives money back to the new order of a ticket exchange, after a refund that had taken this money has failed. The refund was made in
-    /// the payment provider's dashboard, and recorded by [`Self::carry_refund`].
+    /// Gives money back to the new order of a ticket exchange, after a refund that had taken this money has failed. The
+    /// refund was made in the payment provider's dashboard, and recorded by [`Self::carry_refund`].
     ///
-    /// At most `amount` is moved, from the refunded payment part `key`. The result is the amount moved. Example: a refund of 50 had taken
-    /// 20 from the new order and then fails, so the result is 20.
+    /// At most `amount` is moved, from the refunded payment part `key`. The result is the amount moved. Example: a
+    /// refund of 50 had taken 20 from the new order and then fails, so the result is 20.
     pub(crate) fn uncarry_refund(&mut self, key: AttemptKey, amount: Money) -> Result<Money, Rejection> {
         let find = || {
             let (order, part) = (self.orders.get(&key.order)?, self.payments.get(key)?);
@@ -250,8 +258,9 @@ impl Ledger {
         Ok(taken)
     }
 
-    /// Records that a refund made in the payment provider's dashboard has failed, in an order that a ticket exchange has created. The
-    /// refund had been deducted from this order's money. `amount` is the part of the refund that has failed.
+    /// Records that a refund made in the payment provider's dashboard has failed, in an order that a ticket exchange
+    /// has created. The refund had been deducted from this order's money. `amount` is the part of the refund that has
+    /// failed.
     ///
     /// The failed amount is divided in this sequence:
     ///
@@ -290,8 +299,8 @@ impl Ledger {
         Ok(())
     }
 
-    /// Calls `change` once for each exchange of an order's tickets, oldest exchange first. `change` can edit the record of how much of the
-    /// exchanged money was later lost to disputes and refunds.
+    /// Calls `change` once for each exchange of an order's tickets, oldest exchange first. `change` can edit the record
+    /// of how much of the exchanged money was later lost to disputes and refunds.
     pub(crate) fn change_carried_losses(&mut self, id: OrderId, change: impl FnMut(&mut CarriedLoss)) {
         let order = self.orders.get_mut(&id);
         if let Some(order) = order.filter(|_| self.version >= version::LOSSES_CARRIED) {
@@ -299,9 +308,9 @@ impl Ledger {
         }
     }
 
-    /// Handles [`Command::CarryLoss`](crate::Command::CarryLoss). After an exchange, a dispute or refund of the old order's payment can
-    /// take money that now pays for the new order. This function records that loss in the new order. If the loss is unchanged, it only
-    /// corrects how the order's disputes are divided among its own exchanges.
+    /// Handles [`Command::CarryLoss`](crate::Command::CarryLoss). After an exchange, a dispute or refund of the old
+    /// order's payment can take money that now pays for the new order. This function records that loss in the new
+    /// order. If the loss is unchanged, it only corrects how the order's disputes are divided among its own exchanges.
     pub(crate) fn carry_loss(&mut self, report: &CarryLoss) -> Outcome {
         if self.version < version::LOSSES_CARRIED {
             return Err(Rejection::VersionOld);

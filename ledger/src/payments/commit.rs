@@ -1,4 +1,5 @@
-//! The commit point of an order, which is the log entry that decides its sale, and the steps that then complete the sale.
+//! The commit point of an order, which is the log entry that decides its sale, and the steps that then complete the
+//! sale.
 
 use probes::planted;
 
@@ -64,9 +65,9 @@ impl Ledger {
         }
     }
 
-    /// Defers the present command until other shards have prepared their part of an order's commit, for example the refund to the seller of
-    /// a resale ticket. Returns `Busy` until those shards have answered. A shard's refusal is not an error here, because [`Self::commit`]
-    /// handles it.
+    /// Defers the present command until other shards have prepared their part of an order's commit, for example the
+    /// refund to the seller of a resale ticket. Returns `Busy` until those shards have answered. A shard's refusal is
+    /// not an error here, because [`Self::commit`] handles it.
     pub(super) fn wait_for_commit_steps(&mut self, id: OrderId, now: Timestamp) -> Result<(), Rejection> {
         if self.commit_may_ask(id) && matches!(self.prepare_commit(id, now), Err(Rejection::Busy)) {
             Err(Rejection::Busy)
@@ -77,9 +78,9 @@ impl Ledger {
 
     /// Completes the sale of an order that costs nothing and whose seats are pinned.
     ///
-    /// The sale may need answers from other shards, for example about the refund to the seller of a resale ticket. The calling command
-    /// cannot wait for these answers. In that case, this function runs a nested `StartPayment` command, which waits and then completes the
-    /// sale.
+    /// The sale may need answers from other shards, for example about the refund to the seller of a resale ticket. The
+    /// calling command cannot wait for these answers. In that case, this function runs a nested `StartPayment` command,
+    /// which waits and then completes the sale.
     pub(super) fn commit_free(&mut self, id: OrderId, now: Timestamp) {
         let may_ask = self.commit_may_ask(id);
         let Some(order) = self.orders.get_mut(&id).filter(|_| may_ask) else {
@@ -99,7 +100,8 @@ impl Ledger {
         let _ = self.run_inside(&again, Default::default());
     }
 
-    /// Ends an order whose sale cannot be completed. If the order's payment was authorized, the authorization is cancelled first.
+    /// Ends an order whose sale cannot be completed. If the order's payment was authorized, the authorization is
+    /// cancelled first.
     fn abort_commit(&mut self, id: OrderId, now: Timestamp) {
         probes::reached(probes::Mark::BoughtSeatUsed);
         let Some(order) = self.orders.get_mut(&id) else {
@@ -112,7 +114,8 @@ impl Ledger {
         }
     }
 
-    /// Handles [`Message::LegSold`]: records the tickets of one leg, and marks the order as paid if nothing else is missing.
+    /// Handles [`Message::LegSold`]: records the tickets of one leg, and marks the order as paid if nothing else is
+    /// missing.
     pub(crate) fn leg_sold(&mut self, leg: LegKey, tickets: &[TicketId]) {
         let Some(order) = self.orders.get_mut(&leg.order) else {
             return;

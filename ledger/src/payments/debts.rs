@@ -1,5 +1,5 @@
-//! Debts: refunds that a clerk has to pay out, because the buyer paid at the box office or because the payment provider cannot refund the
-//! money. A debt stays open until a clerk records the payout.
+//! Debts: refunds that a clerk has to pay out, because the buyer paid at the box office or because the payment provider
+//! cannot refund the money. A debt stays open until a clerk records the payout.
 
 use super::attempt::{AttemptKey, AttemptState};
 use super::till::OfficeWay;
@@ -14,8 +14,8 @@ pub struct Debt {
     pub key: AttemptKey,
     /// The amount that the organizer owes to the buyer.
     pub amount: Money,
-    /// The box office's payment method with which the buyer had paid the owed money. `None` if the buyer paid online, or if the money comes
-    /// from exchanged tickets that were paid with several methods.
+    /// The box office's payment method with which the buyer had paid the owed money. `None` if the buyer paid online,
+    /// or if the money comes from exchanged tickets that were paid with several methods.
     pub way: Option<OfficeWay>,
     pub since: Timestamp,
 }

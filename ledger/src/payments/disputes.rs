@@ -1,13 +1,13 @@
 //! Disputes: chargebacks, debits that bounce, and reversals of bank transfers.
 //!
-//! In a dispute the buyer gets money back from the bank, and must not get it a second time as a refund. The disputed amount is therefore
-//! deducted from the order, which the code calls *covering* the dispute. It first replaces refunds that the provider has not made, and then
-//! reduces what can still be refunded. Example: of a payment of 100, a refund of 30 has failed. A chargeback of 50 replaces that refund and
-//! deducts 20 more, so 50 remain refundable.
+//! In a dispute the buyer gets money back from the bank, and must not get it a second time as a refund. The disputed
+//! amount is therefore deducted from the order, which the code calls *covering* the dispute. It first replaces refunds
+//! that the provider has not made, and then reduces what can still be refunded. Example: of a payment of 100, a refund
+//! of 30 has failed. A chargeback of 50 replaces that refund and deducts 20 more, so 50 remain refundable.
 //!
-//! After a chargeback, the tickets stay valid until the organizer decides about them. After a bounce, the tickets become void, and store
-//! credit that was granted for them is withdrawn. Both kinds of dispute end the order's resale listings. A dispute can also be deducted
-//! from money that an exchange has moved to a new order (`carried_losses.rs`).
+//! After a chargeback, the tickets stay valid until the organizer decides about them. After a bounce, the tickets
+//! become void, and store credit that was granted for them is withdrawn. Both kinds of dispute end the order's resale
+//! listings. A dispute can also be deducted from money that an exchange has moved to a new order (`carried_losses.rs`).
 
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::dispute_types::{Dispute, DisputeStatus, RecordDispute};
@@ -28,8 +28,8 @@ use crate::version;
 const AMOUNT_MAX: Money = Money(1 << 53);
 
 impl Attempt {
-    /// Whether a dispute, such as a chargeback, was deducted from this payment or payment part. The buyer has then received the money from
-    /// their bank, so it is not refunded.
+    /// Whether a dispute, such as a chargeback, was deducted from this payment or payment part. The buyer has then
+    /// received the money from their bank, so it is not refunded.
     fn is_covered_by_dispute(&self) -> bool {
         self.state == AttemptState::ChargedBack || self.is_offset()
     }
@@ -66,8 +66,8 @@ impl Ledger {
         self.disputes_of(order).iter().any(|it| it.status == status)
     }
 
-    /// Handles [`Command::RecordDispute`](crate::Command::RecordDispute): stores a chargeback, a bounced payment or the reversal of one,
-    /// and deducts the disputed amount from the money that the order can still refund.
+    /// Handles [`Command::RecordDispute`](crate::Command::RecordDispute): stores a chargeback, a bounced payment or the
+    /// reversal of one, and deducts the disputed amount from the money that the order can still refund.
     pub(crate) fn record_dispute(&mut self, report: &RecordDispute, now: Timestamp) -> Outcome {
         let id = report.order;
         let amount = self.check_dispute(report)?;
@@ -116,8 +116,9 @@ impl Ledger {
         }
     }
 
-    /// Updates how much money is deducted from an order for its disputes, after the disputed amount has changed. New orders for which its
-    /// tickets were exchanged are updated too. Example: if a chargeback falls from 50 to 30, the order gets back 20 of the deducted 50.
+    /// Updates how much money is deducted from an order for its disputes, after the disputed amount has changed. New
+    /// orders for which its tickets were exchanged are updated too. Example: if a chargeback falls from 50 to 30, the
+    /// order gets back 20 of the deducted 50.
     pub(crate) fn settle_disputes(&mut self, id: OrderId, carried: &[CarriedMoney]) {
         self.carry_disputes(id, carried);
         let order = self.orders.get(&id);
@@ -128,17 +129,18 @@ impl Ledger {
         self.cover_disputes(id);
     }
 
-    /// Deducts an order's disputes from its refundable money, as far as they are not deducted yet. Example: after a chargeback of 30, only
-    /// 70 of a payment of 100 can be refunded.
+    /// Deducts an order's disputes from its refundable money, as far as they are not deducted yet. Example: after a
+    /// chargeback of 30, only 70 of a payment of 100 can be refunded.
     ///
-    /// If store credit was withheld from the buyer because of the disputes, the part that is no longer needed for them is released.
+    /// If store credit was withheld from the buyer because of the disputes, the part that is no longer needed for them
+    /// is released.
     pub(super) fn cover_disputes(&mut self, id: OrderId) {
         self.cover_with_money(id);
         self.on_disputes_covered(id);
     }
 
-    /// Ends the resale listings of an order whose money a bank has taken back. If the payment has bounced, the order's tickets also become
-    /// void, and the store credit that it has granted is withdrawn.
+    /// Ends the resale listings of an order whose money a bank has taken back. If the payment has bounced, the order's
+    /// tickets also become void, and the store credit that it has granted is withdrawn.
     pub(crate) fn restrict_disputed_order(
         &mut self,
         id: OrderId,
@@ -163,8 +165,8 @@ impl Ledger {
     /// Validates a report about a dispute, and returns the disputed amount to store.
     ///
     /// # Errors
-    /// `OrderInPayment` if the order's payment is still in progress, so the caller has to repeat the report later. `PaymentStale` if the
-    /// report is outdated or changes nothing.
+    /// `OrderInPayment` if the order's payment is still in progress, so the caller has to repeat the report later.
+    /// `PaymentStale` if the report is outdated or changes nothing.
     fn check_dispute(&self, report: &RecordDispute) -> Result<Money, Rejection> {
         let known = self.orders.get(&report.order);
         let known = known.filter(|order| order.attempts == report.attempt);
@@ -224,8 +226,9 @@ impl Ledger {
         amount.is_positive().then_some(amount).ok_or(Rejection::PaymentStale)
     }
 
-    /// How much of an order's disputed amount is already deducted, either from its own payment or from new orders for which its tickets
-    /// were exchanged. Example: of a chargeback of 120, 50 were deducted from the payment and 50 from a new order, so the result is 100.
+    /// How much of an order's disputed amount is already deducted, either from its own payment or from new orders for
+    /// which its tickets were exchanged. Example: of a chargeback of 120, 50 were deducted from the payment and 50 from
+    /// a new order, so the result is 100.
     fn covered_amount(&self, order: &Order) -> Money {
         let parts = self.disputable_parts(order).map(|(_, part)| part);
         let own = parts
@@ -235,15 +238,16 @@ impl Ledger {
             .sum()
     }
 
-    /// The part of an order's disputes that is not deducted from any money yet. Example: a chargeback of 100 has found only 70 of
-    /// refundable money, so the result is 30.
+    /// The part of an order's disputes that is not deducted from any money yet. Example: a chargeback of 100 has found
+    /// only 70 of refundable money, so the result is 30.
     pub(crate) fn uncovered_disputes(&self, order: &Order) -> Money {
         self.disputed_amount(order.id)
             .saturating_sub(self.covered_amount(order))
     }
 
-    /// The money of an order's own payment as it would be without disputes: the amount that is owed to the buyer, and the amount that pays
-    /// for tickets. Example: of a payment of 100, a refund of 30 has failed. The result is 30 and 70, also after a chargeback.
+    /// The money of an order's own payment as it would be without disputes: the amount that is owed to the buyer, and
+    /// the amount that pays for tickets. Example: of a payment of 100, a refund of 30 has failed. The result is 30 and
+    /// 70, also after a chargeback.
     pub(crate) fn undisputed_money(&self, order: &Order) -> OwnMoney {
         use AttemptState::{Captured, ChargedBack};
         let parts = self.parts_of_payment(order).map(|(_, part)| part);
@@ -256,8 +260,9 @@ impl Ledger {
         }
     }
 
-    /// The payments from which an order's disputes can be deducted: the order's own payment, and the parts that were split off it. If a
-    /// dispute reverses an additional bank transfer that a clerk had recorded, the order's surcharges are included too.
+    /// The payments from which an order's disputes can be deducted: the order's own payment, and the parts that were
+    /// split off it. If a dispute reverses an additional bank transfer that a clerk had recorded, the order's
+    /// surcharges are included too.
     fn disputable_parts<'a>(&'a self, order: &'a Order) -> impl Iterator<Item = (AttemptKey, &'a Attempt)> {
         let mut disputes = self.disputes_of(order.id).iter();
         let has_bank_debit = disputes.any(|it| it.transfer_clerk.is_some());
@@ -271,8 +276,8 @@ impl Ledger {
         self.sum_of_disputes(order, |_| true)
     }
 
-    /// The disputes of the order's own payment. Debits of other transfers, which exist from cluster version 7 on, leave the provider's
-    /// money untouched.
+    /// The disputes of the order's own payment. Debits of other transfers, which exist from cluster version 7 on, leave
+    /// the provider's money untouched.
     fn taken_from_payment(&self, order: OrderId) -> Money {
         self.sum_of_disputes(order, |it| it.transfer_clerk.is_none())
     }
@@ -283,11 +288,11 @@ impl Ledger {
         taken.fold(Money::ZERO, |sum, dispute| sum.saturating_add(dispute.amount))
     }
 
-    /// Reduces the amount of a bounced payment after a refund that was in progress has succeeded. Example: a payment of 100 has bounced,
-    /// but a refund of 30 still succeeds, so only 70 count as bounced.
+    /// Reduces the amount of a bounced payment after a refund that was in progress has succeeded. Example: a payment of
+    /// 100 has bounced, but a refund of 30 still succeeds, so only 70 count as bounced.
     ///
-    /// This applies only to a bounce that was reported without an amount. Such a bounce is recognized by its id, which equals the payment's
-    /// reference.
+    /// This applies only to a bounce that was reported without an amount. Such a bounce is recognized by its id, which
+    /// equals the payment's reference.
     pub(super) fn reduce_bounce(&mut self, id: OrderId) {
         let is_bounced = |_: &&Order| self.has_dispute(id, DisputeStatus::Bounced);
         let Some(order) = self.orders.get(&id).filter(is_bounced) else {
@@ -305,16 +310,17 @@ impl Ledger {
         self.on_disputes_covered(id);
     }
 
-    /// An order's own payment less its completed refunds. Example: of a payment of 100, 30 were refunded and a refund of 20 is pending, so
-    /// the result is 70.
+    /// An order's own payment less its completed refunds. Example: of a payment of 100, 30 were refunded and a refund
+    /// of 20 is pending, so the result is 70.
     fn unrefunded(&self, order: &Order) -> Money {
         let (price, _) = self.original_price(order.payment_key()).unwrap_or_default();
         price.saturating_sub(self.sum_of_parts(order, &[AttemptState::Refunded]))
     }
 
-    /// Deducts an order's disputes from its money, as far as they are not deducted yet. The amount comes first from refunds that the buyer
-    /// is still owed, and then from the payment. If the payment has bounced, the amount can also come from money that the organizer has
-    /// retained, such as fees. A refund in progress is left alone unless it fails.
+    /// Deducts an order's disputes from its money, as far as they are not deducted yet. The amount comes first from
+    /// refunds that the buyer is still owed, and then from the payment. If the payment has bounced, the amount can also
+    /// come from money that the organizer has retained, such as fees. A refund in progress is left alone unless it
+    /// fails.
     ///
     /// Example: a chargeback of 50 replaces a failed refund of 30, and takes 20 from the payment.
     fn cover_with_money(&mut self, id: OrderId) {
@@ -347,7 +353,8 @@ impl Ledger {
             // The details of a failed refund are kept, because they are needed again if the dispute is won.
             let source = self.payments.get(key).and_then(|it| it.rare.refund());
             let failed = source.filter(|_| rank == 0).cloned();
-            // Without a free payment number the money stays refundable. The provider refuses that refund, which is then covered whole.
+            // Without a free payment number the money stays refundable. The provider refuses that refund, which is then
+            // covered whole.
             let taken = self.take_from_payment(key, left, state, |refund| {
                 if let Some(failed) = failed {
                     *refund = failed;
@@ -365,11 +372,11 @@ impl Ledger {
         }
     }
 
-    /// Gives an order back `amount` that [`Self::cover_disputes`] had deducted for a dispute, beginning with the money that was deducted
-    /// last.
+    /// Gives an order back `amount` that [`Self::cover_disputes`] had deducted for a dispute, beginning with the money
+    /// that was deducted last.
     ///
-    /// Example: the organizer wins a chargeback of 50 for a ticket of 50. If the ticket is still valid, the 50 are refundable again. If the
-    /// ticket is void, the 50 become a debt to the buyer, which the organizer has to settle.
+    /// Example: the organizer wins a chargeback of 50 for a ticket of 50. If the ticket is still valid, the 50 are
+    /// refundable again. If the ticket is void, the 50 become a debt to the buyer, which the organizer has to settle.
     fn uncover_disputes(&mut self, id: OrderId, mut amount: Money) {
         let Some(order) = self.orders.get(&id) else {
             return;

@@ -1,7 +1,8 @@
 //! Fees that the organizer retains from the price of returned and resold tickets.
 //!
-//! A fee is a payment in the state [`AttemptState::Kept`]. It comes from the checkout payment as far as possible, and from
-//! surcharges beyond that. Example: with a fee of 10 %, the return of a ticket of 45.00 retains 4.50 and refunds 40.50.
+//! A fee is a payment in the state [`AttemptState::Kept`]. It comes from the checkout payment as far as possible, and
+//! from surcharges beyond that. Example: with a fee of 10 %, the return of a ticket of 45.00 retains 4.50 and refunds
+//! 40.50.
 
 use super::{AttemptKey, AttemptState, RefundDetails};
 use crate::ids::*;
@@ -10,15 +11,15 @@ use crate::outcome::Rejection;
 use crate::state::Ledger;
 use crate::{Money, PlaceMask};
 
-/// The fee that the organizer keeps of the price of returned tickets. Example: for two tickets of 50, a `share` of 10 % and an `amount` of
-/// 2 retain 12.
+/// The fee that the organizer keeps of the price of returned tickets. Example: for two tickets of 50, a `share` of 10 %
+/// and an `amount` of 2 retain 12.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Fee {
-    /// The percentage that the organizer keeps of the money and store credit that were paid for each returned ticket. The unit is a
-    /// hundredth of a percent, so 1000 means 10 %.
+    /// The percentage that the organizer keeps of the money and store credit that were paid for each returned ticket.
+    /// The unit is a hundredth of a percent, so 1000 means 10 %.
     pub(crate) share: u16,
-    /// The fixed part of the fee for a return of tickets. It is charged once per return, not per ticket. It is deducted only from refunded
-    /// money, never from store credit.
+    /// The fixed part of the fee for a return of tickets. It is charged once per return, not per ticket. It is deducted
+    /// only from refunded money, never from store credit.
     pub(crate) amount: Money,
 }
 
@@ -32,17 +33,18 @@ impl Fee {
 }
 
 impl Ledger {
-    /// The fees that the organizer has kept from an order, in money or store credit. Example: a ticket of 50 was returned for a credit of
-    /// 45, so the fee is 5.
+    /// The fees that the organizer has kept from an order, in money or store credit. Example: a ticket of 50 was
+    /// returned for a credit of 45, so the fee is 5.
     pub(crate) fn retained_fees(&self, order: &Order) -> Money {
         let granted = order.credit().map_or(Money::ZERO, |credit| credit.granted);
         self.retained_value(order).saturating_sub(granted)
     }
 
-    /// The amount that was paid for an order's void tickets and has not been refunded as money. It counts payments in money and in store
-    /// credit. The organizer has kept this amount as fees, or has granted new store credit for it.
+    /// The amount that was paid for an order's void tickets and has not been refunded as money. It counts payments in
+    /// money and in store credit. The organizer has kept this amount as fees, or has granted new store credit for it.
     ///
-    /// Example: a ticket of €50 was returned for €45 of store credit and a fee of €5. No money was refunded, so the result is €50.
+    /// Example: a ticket of €50 was returned for €45 of store credit and a fee of €5. No money was refunded, so the
+    /// result is €50.
     pub(crate) fn retained_value(&self, order: &Order) -> Money {
         let spent = order.credit().map_or(Money::ZERO, |credit| credit.spent);
         let kept = self.payments.retained(order).saturating_add(spent);
@@ -55,8 +57,8 @@ impl Ledger {
         price.saturating_sub(self.refunded_in_advance(order))
     }
 
-    /// Retains a fee of `amount` for the returned tickets at the places `seats`. The fee comes from the checkout payment first, and then
-    /// from surcharges: if 3 are left of the payment, a fee of 5 takes 2 from a surcharge.
+    /// Retains a fee of `amount` for the returned tickets at the places `seats`. The fee comes from the checkout
+    /// payment first, and then from surcharges: if 3 are left of the payment, a fee of 5 takes 2 from a surcharge.
     pub(crate) fn retain_fee(
         &mut self,
         id: OrderId,
@@ -95,8 +97,9 @@ impl Ledger {
         Ok(())
     }
 
-    /// Retains `amount` of a return fee from the surcharges that were paid for an order. This is needed when too little is left of the
-    /// order's original payment. Example: the fee is 5 and only 3 are left of the payment, so 2 are retained from the surcharges.
+    /// Retains `amount` of a return fee from the surcharges that were paid for an order. This is needed when too little
+    /// is left of the order's original payment. Example: the fee is 5 and only 3 are left of the payment, so 2 are
+    /// retained from the surcharges.
     fn retain_fee_from_surcharges(&mut self, id: OrderId, mut amount: Money) -> Result<(), Rejection> {
         let Some(order) = self.orders.get(&id) else {
             return Ok(());

@@ -1,8 +1,8 @@
 //! Purchase limits for payment instruments, for example cards (P7).
 //!
-//! A person who evades the limit per buyer with many accounts usually has only a few cards. The API server identifies the card of a payment
-//! by a keyed hash of the provider's card fingerprint. The card's home shard adds up the seats that the card has paid for in all shards
-//! (`quotas/`).
+//! A person who evades the limit per buyer with many accounts usually has only a few cards. The API server identifies
+//! the card of a payment by a keyed hash of the provider's card fingerprint. The card's home shard adds up the seats
+//! that the card has paid for in all shards (`quotas/`).
 //!
 //! The limit is checked before the provider is called, because a cancelled authorization can block money for days.
 

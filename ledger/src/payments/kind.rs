@@ -9,7 +9,8 @@ use std::ops::RangeInclusive;
 pub enum PaymentKind {
     /// An attempt to pay for the order, at the payment provider or at the box office.
     Checkout,
-    /// A price difference that the box office has collected for better seats, or a part of it that was refunded or retained.
+    /// A price difference that the box office has collected for better seats, or a part of it that was refunded or
+    /// retained.
     Surcharge,
     /// A part of the checkout payment that was refunded, or retained as a fee.
     Part,
@@ -50,8 +51,8 @@ impl PaymentKind {
         matches!(self, Self::Checkout | Self::Surcharge)
     }
 
-    /// The numbers that new payments of this kind can get in an order. Builds with small test limits have only a few, so that tests reach
-    /// the limit.
+    /// The numbers that new payments of this kind can get in an order. Builds with small test limits have only a few,
+    /// so that tests reach the limit.
     pub(crate) fn assignable_numbers(self) -> RangeInclusive<u8> {
         let (first, last) = self.numbers().into_inner();
         let small_last = match self {

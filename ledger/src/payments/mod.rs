@@ -22,8 +22,9 @@
 //!  Captured at a till, or RefundFailed for good ──► Owed ──PayOut──► Refunded, or ReturnedOtherwise
 //! ```
 //!
-//! From cluster version 8 on, the provider's refunds are stored apart from these states, which follow from them (`refunds/`). The handlers in
-//! `returned_at_provider.rs`, `single_refunds.rs` and `refund_calls.rs` only replay older logs.
+//! From cluster version 8 on, the provider's refunds are stored apart from these states, which follow from them
+//! (`refunds/`). The handlers in `returned_at_provider.rs`, `single_refunds.rs` and `refund_calls.rs` only replay older
+//! logs.
 
 mod attempt;
 mod buyer_action;

@@ -1,7 +1,8 @@
 //! Partial refunds: single tickets of a paid order are refunded, while the others stay valid.
 //!
-//! The log entry that begins the refund also frees the seats. The amount to refund is split off the order's payment and stored as a
-//! separate payment attempt, whose only step is the refund. Example: a refund of 30 splits a payment of 100 into 70 and 30.
+//! The log entry that begins the refund also frees the seats. The amount to refund is split off the order's payment and
+//! stored as a separate payment attempt, whose only step is the refund. Example: a refund of 30 splits a payment of 100
+//! into 70 and 30.
 
 use super::Claim;
 use super::fees::Fee;
@@ -18,8 +19,8 @@ use crate::version;
 use crate::{Money, PlaceMask};
 
 impl Ledger {
-    /// Handles [`Command::RefundTickets`](crate::Command::RefundTickets): refunds single tickets of a paid order without a fee,
-    /// and frees their seats.
+    /// Handles [`Command::RefundTickets`](crate::Command::RefundTickets): refunds single tickets of a paid order
+    /// without a fee, and frees their seats.
     pub(crate) fn refund_tickets(&mut self, id: OrderId, tickets: &[TicketId], now: Timestamp) -> Outcome {
         self.refund_tickets_less_fee(id, tickets, Fee::default(), now)
     }
@@ -111,11 +112,11 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// Begins the refund for returned tickets. `seats` has their indexes in the order, and `price` is the price of the tickets that the
-    /// buyer keeps. The refund is the order's money that has not been refunded yet, minus `price`.
+    /// Begins the refund for returned tickets. `seats` has their indexes in the order, and `price` is the price of the
+    /// tickets that the buyer keeps. The refund is the order's money that has not been refunded yet, minus `price`.
     ///
-    /// Example: an order has two tickets at €50 each, and €20 were refunded earlier without a return. Returning one ticket refunds €80 -
-    /// €50 = €30.
+    /// Example: an order has two tickets at €50 each, and €20 were refunded earlier without a return. Returning one
+    /// ticket refunds €80 - €50 = €30.
     pub(crate) fn refund_surplus(
         &mut self,
         id: OrderId,

@@ -1,7 +1,7 @@
 //! The payments of a paid order, and the parts into which refunds, fees and disputes split them.
 //!
-//! Splitting never changes the sum of a payment and its parts, and no part is removed. Example: a return with a refund of 45 and a fee of 5
-//! splits a payment of 100 into 50, 45 and 5.
+//! Splitting never changes the sum of a payment and its parts, and no part is removed. Example: a return with a refund
+//! of 45 and a fee of 5 splits a payment of 100 into 50, 45 and 5.
 
 use super::Claim;
 use super::attempt::{Attempt, AttemptKey, AttemptState};
@@ -28,8 +28,8 @@ impl Order {
 }
 
 impl Payments {
-    /// All money that was captured for an order, as stored payment attempts. The checkout payments come first, then the surcharges, and
-    /// then the parts that were split off a payment, for example by partial refunds.
+    /// All money that was captured for an order, as stored payment attempts. The checkout payments come first, then the
+    /// surcharges, and then the parts that were split off a payment, for example by partial refunds.
     pub(crate) fn of_order(&self, order: &Order) -> impl Iterator<Item = (AttemptKey, &Attempt)> + use<'_> {
         let id = order.id;
         let key = move |attempt| AttemptKey { order: id, attempt };
@@ -40,16 +40,17 @@ impl Payments {
         charges.chain(parts).filter(|(_, attempt)| attempt.captured)
     }
 
-    /// The money that the organizer has retained from an order's returned tickets, as a fee or in exchange for store credit. Example: a
-    /// ticket of 50 was paid by card, and returned for a credit of 45 and a fee of 5, so the result is 50.
+    /// The money that the organizer has retained from an order's returned tickets, as a fee or in exchange for store
+    /// credit. Example: a ticket of 50 was paid by card, and returned for a credit of 45 and a fee of 5, so the result
+    /// is 50.
     pub(crate) fn retained(&self, order: &Order) -> Money {
         let attempts = self.of_order(order).map(|(_, attempt)| attempt);
         let kept = attempts.filter(|attempt| attempt.state == AttemptState::Kept);
         kept.fold(Money::ZERO, |sum, kept| sum.saturating_add(kept.amount))
     }
 
-    /// The key of the payment part that holds the money which the organizer has kept from an order's returned tickets, such as fees. An
-    /// order has at most one such part; `None` if it has none.
+    /// The key of the payment part that holds the money which the organizer has kept from an order's returned tickets,
+    /// such as fees. An order has at most one such part; `None` if it has none.
     pub(crate) fn retained_part(&self, order: OrderId) -> Option<AttemptKey> {
         let key = |attempt| AttemptKey { order, attempt };
         let keys = PaymentKind::Part.numbers().map(key);
@@ -64,8 +65,9 @@ impl Payments {
             .count()
     }
 
-    /// Moves up to `amount` from a part back to the payment from which it was split, and returns the amount moved. Example: moving 20 turns
-    /// a payment of 70 and a part of 30 into 90 and 10. Nothing is moved unless the payment is in the state `Captured`.
+    /// Moves up to `amount` from a part back to the payment from which it was split, and returns the amount moved.
+    /// Example: moving 20 turns a payment of 70 and a part of 30 into 90 and 10. Nothing is moved unless the payment is
+    /// in the state `Captured`.
     pub(crate) fn merge_back(&mut self, part: AttemptKey, paid: AttemptKey, amount: Money) -> Money {
         let is_captured = |paid: &Attempt| paid.state == AttemptState::Captured;
         if !self.get(paid).is_some_and(is_captured) {
@@ -84,8 +86,9 @@ impl Payments {
 }
 
 impl Ledger {
-    /// The amount that the buyer has got back, by refund or chargeback, without returning tickets. It is subtracted from the next refund of
-    /// tickets. Example: the valid tickets cost 100, and 80 are left of the payments, so the result is 20.
+    /// The amount that the buyer has got back, by refund or chargeback, without returning tickets. It is subtracted
+    /// from the next refund of tickets. Example: the valid tickets cost 100, and 80 are left of the payments, so the
+    /// result is 20.
     pub fn refunded_in_advance(&self, order: &Order) -> Money {
         if order.is_paid() {
             order.amount().saturating_sub(self.payments.kept_of(order))
@@ -94,8 +97,8 @@ impl Ledger {
         }
     }
 
-    /// The rejection for a change, such as a partial refund, that needs another payment record although the order already has the maximum
-    /// number of them.
+    /// The rejection for a change, such as a partial refund, that needs another payment record although the order
+    /// already has the maximum number of them.
     pub(crate) fn no_payment_number(&self) -> Rejection {
         if self.version >= version::REFUNDS_LIMITED {
             Rejection::RefundsMax
@@ -104,26 +107,28 @@ impl Ledger {
         }
     }
 
-    /// The records of an order's checkout payment: the latest payment attempt, and the parts that were split off a payment, for example by
-    /// a partial refund.
+    /// The records of an order's checkout payment: the latest payment attempt, and the parts that were split off a
+    /// payment, for example by a partial refund.
     pub(crate) fn parts_of_payment<'a>(&'a self, order: &'a Order) -> impl Iterator<Item = (AttemptKey, &'a Attempt)> {
         let attempts = self.payments.of_order(order);
         attempts.filter(|(key, _)| key.attempt == order.attempts || key.kind() == PaymentKind::Part)
     }
 
-    /// The sum of those parts of an order's payment whose state is in `states`. A payment is split into parts by partial refunds, for
-    /// example. If €30 of €100 were refunded, the sum for the state `Refunded` is €30.
+    /// The sum of those parts of an order's payment whose state is in `states`. A payment is split into parts by
+    /// partial refunds, for example. If €30 of €100 were refunded, the sum for the state `Refunded` is €30.
     pub(crate) fn sum_of_parts(&self, order: &Order, states: &[AttemptState]) -> Money {
         let parts = self.parts_of_payment(order).map(|(_, part)| part);
         let wanted = parts.filter(|part| states.contains(&part.state));
         wanted.fold(Money::ZERO, |sum, part| sum.saturating_add(part.amount))
     }
 
-    /// A number that keeps the idempotency keys of an order's refunds unique after a restore from a backup. A restore can lose the record
-    /// of a refund. If a new refund reused the lost refund's key, the provider would report the new refund as done without paying.
+    /// A number that keeps the idempotency keys of an order's refunds unique after a restore from a backup. A restore
+    /// can lose the record of a refund. If a new refund reused the lost refund's key, the provider would report the new
+    /// refund as done without paying.
     ///
-    /// A new claim adds the number to [`RefundDetails::request`], which is part of the key. It is random. Below cluster version 8, it is the
-    /// sum of the refunds that the ledger knows only from the provider's reports, and below version 5 it is 0.
+    /// A new claim adds the number to [`RefundDetails::request`], which is part of the key. It is random. Below cluster
+    /// version 8, it is the sum of the refunds that the ledger knows only from the provider's reports, and below
+    /// version 5 it is 0.
     pub(super) fn refund_key_offset(&self, id: OrderId) -> u64 {
         if self.version >= version::REFUND_FACTS {
             return fingerprint_of(&(self.entropy, id, self.payments.free_part_numbers(id) as u64));
@@ -137,8 +142,8 @@ impl Ledger {
             .0
     }
 
-    /// Moves up to `amount` of a payment or part into `state`, and returns the amount moved, which is at most what the source has. Example:
-    /// taking 30 from a captured payment of 100 leaves 70, and creates a part of 30 in `state`.
+    /// Moves up to `amount` of a payment or part into `state`, and returns the amount moved, which is at most what the
+    /// source has. Example: taking 30 from a captured payment of 100 leaves 70, and creates a part of 30 in `state`.
     ///
     /// # Errors
     /// `RefundsMax` if the order already has the largest number of payment parts; nothing has changed then.
@@ -189,7 +194,8 @@ impl Ledger {
         Ok(amount)
     }
 
-    /// Gives a claim whose amount has changed a new idempotency key. If its old key may have paid it, it becomes a debt that is held.
+    /// Gives a claim whose amount has changed a new idempotency key. If its old key may have paid it, it becomes a debt
+    /// that is held.
     fn renew_claim(&mut self, key: AttemptKey) {
         let (request, now) = (self.refund_key_offset(key.order), self.clock.now);
         let is_unknown = self.refund_of_claim(key).is_some();
@@ -203,8 +209,8 @@ impl Ledger {
         });
     }
 
-    /// Splits `amount` off a payment, as a new attempt in `state`, and returns its key: splitting 30 off 100 leaves 70. Fails if the order
-    /// already has the largest number of payment parts.
+    /// Splits `amount` off a payment, as a new attempt in `state`, and returns its key: splitting 30 off 100 leaves 70.
+    /// Fails if the order already has the largest number of payment parts.
     pub(crate) fn split_payment(
         &mut self,
         paid: AttemptKey,

@@ -1,11 +1,13 @@
 //! Pauses and retries of refunds that do not succeed at once.
 //!
-//! A provider may accept a refund and carry it out days later, for example when the organizer's account has money again. A refund may also
-//! fail because the buyer's card was closed, sometimes after it was reported as done. In both cases the refund is paused. A paused refund
-//! does not count as a pending call to the provider, so it does not delay other payments.
+//! A provider may accept a refund and carry it out days later, for example when the organizer's account has money
+//! again. A refund may also fail because the buyer's card was closed, sometimes after it was reported as done. In both
+//! cases the refund is paused. A paused refund does not count as a pending call to the provider, so it does not delay
+//! other payments.
 //!
-//! After the pause, Usher asks the provider for the outcome of an accepted refund, or repeats a failed refund with a new idempotency key.
-//! Each pause is three times as long as the time since the provider's first answer, or since the refund was last reported as done.
+//! After the pause, Usher asks the provider for the outcome of an accepted refund, or repeats a failed refund with a
+//! new idempotency key. Each pause is three times as long as the time since the provider's first answer, or since the
+//! refund was last reported as done.
 //!
 //! The retries end if the organizer returns the money in another way. A refund that can never succeed becomes a debt.
 //!
@@ -33,8 +35,8 @@ impl Attempt {
         self.rare.change_refund(|it| it.reason = reason.into());
     }
 
-    /// Schedules the next try of a refund after a pause. The pause is three times the time that has passed since the refund began. It is at
-    /// least `first_ms`, and at most `REFUND_PAUSE_MS_MAX`.
+    /// Schedules the next try of a refund after a pause. The pause is three times the time that has passed since the
+    /// refund began. It is at least `first_ms`, and at most `REFUND_PAUSE_MS_MAX`.
     fn pause_refund(&mut self, state: AttemptState, first_ms: u64, now: Timestamp) {
         let was_done = self.state == AttemptState::Refunded;
         self.enter(state, now);
@@ -50,7 +52,8 @@ impl Attempt {
 }
 
 impl Ledger {
-    /// Handles [`Command::RecordRefund`](crate::Command::RecordRefund): records the provider's answer about the latest try of a refund.
+    /// Handles [`Command::RecordRefund`](crate::Command::RecordRefund): records the provider's answer about the latest
+    /// try of a refund.
     pub(crate) fn record_refund(
         &mut self,
         key: AttemptKey,
@@ -79,8 +82,9 @@ impl Ledger {
         }
     }
 
-    /// Handles [`Command::AbandonRefund`](crate::Command::AbandonRefund): turns a refund that has failed permanently into a debt to the
-    /// buyer. Only a paid order can have a debt. If the payment never led to a sale, the refund is retried instead.
+    /// Handles [`Command::AbandonRefund`](crate::Command::AbandonRefund): turns a refund that has failed permanently
+    /// into a debt to the buyer. Only a paid order can have a debt. If the payment never led to a sale, the refund is
+    /// retried instead.
     pub(crate) fn abandon_refund(
         &mut self,
         key: AttemptKey,
@@ -133,8 +137,9 @@ impl Ledger {
                 || self.refund_of_claim(key).is_some_and(|it| it.status.is_live()))
     }
 
-    /// Turns the failed refunds of all paid orders into debts after a restore or a repair. In the lost entries, staff may have paid them in
-    /// another way, and a retry would pay them again. A lost retry may also have succeeded, so the buyers get no email about these debts.
+    /// Turns the failed refunds of all paid orders into debts after a restore or a repair. In the lost entries, staff
+    /// may have paid them in another way, and a retry would pay them again. A lost retry may also have succeeded, so
+    /// the buyers get no email about these debts.
     pub(crate) fn abandon_failed_refunds(&mut self, now: Timestamp) {
         if self.version >= version::ROLLBACKS {
             for key in Vec::from_iter(self.payments.paused().map(|(key, _)| key)) {
@@ -204,14 +209,14 @@ impl Ledger {
         paused.filter_map(|(key, attempt)| Some((self.orders.get(&key.order)?.event, key, attempt)))
     }
 
-    /// Number of refunds in the shard that are paused until the payment provider is called again. Refunds count even if the shard no longer
-    /// stores their order.
+    /// Number of refunds in the shard that are paused until the payment provider is called again. Refunds count even if
+    /// the shard no longer stores their order.
     pub fn paused_refunds_count(&self) -> usize {
         self.payments.paused().count()
     }
 
-    /// When the next paused refund continues; `None` if no refund is paused. That time is postponed while too many other calls to the
-    /// provider are in progress.
+    /// When the next paused refund continues; `None` if no refund is paused. That time is postponed while too many
+    /// other calls to the provider are in progress.
     pub(crate) fn refund_due(&self) -> Option<Timestamp> {
         let due = self.payments.next_paused()?;
         let now = self.clock.now;
@@ -238,8 +243,9 @@ impl Ledger {
         continued
     }
 
-    /// Ends the pause of a refund, so that the payment provider is called again. If the provider had accepted the refund, the call reuses
-    /// the old idempotency key and thus only fetches the outcome. If the refund had failed, the call is a new try.
+    /// Ends the pause of a refund, so that the payment provider is called again. If the provider had accepted the
+    /// refund, the call reuses the old idempotency key and thus only fetches the outcome. If the refund had failed, the
+    /// call is a new try.
     fn end_pause(&mut self, key: AttemptKey, now: Timestamp) {
         let new_call = self.new_refund_call(key.order);
         self.payments.change(key, |attempt| {
@@ -252,8 +258,8 @@ impl Ledger {
         });
     }
 
-    /// Ends the pause of an order's accepted or failed refunds, so that the provider is called again at once. A refund for individual
-    /// tickets is affected only if `seats` contains at least one of those tickets.
+    /// Ends the pause of an order's accepted or failed refunds, so that the provider is called again at once. A refund
+    /// for individual tickets is affected only if `seats` contains at least one of those tickets.
     pub(super) fn try_refunds_again(&mut self, id: OrderId, seats: PlaceMask, now: Timestamp) {
         for key in keys_of_order(id) {
             let is_meant = |attempt: &Attempt| {
@@ -266,8 +272,8 @@ impl Ledger {
         }
     }
 
-    /// Handles [`Command::SettleRefunds`](crate::Command::SettleRefunds): closes an order's failed refunds and debts, because the
-    /// organizer has paid them in another way.
+    /// Handles [`Command::SettleRefunds`](crate::Command::SettleRefunds): closes an order's failed refunds and debts,
+    /// because the organizer has paid them in another way.
     pub(crate) fn settle_refunds(&mut self, id: OrderId, now: Timestamp) -> Outcome {
         let acceptance = self.payment_acceptance(id)?;
         self.check_not_suspended(id)?;
@@ -305,8 +311,8 @@ impl Ledger {
         keys.filter_map(|key| Some((key, self.payments.get(key)?))).collect()
     }
 
-    /// Builds the result of a command that concerns a refund. The result states the current phase of the refunded order. If the ledger does
-    /// not have that order, the result says that the order is closed.
+    /// Builds the result of a command that concerns a refund. The result states the current phase of the refunded
+    /// order. If the ledger does not have that order, the result says that the order is closed.
     fn refund_acceptance(&self, key: AttemptKey) -> Outcome {
         if key.kind() == PaymentKind::Unclaimed {
             Ok(unclaimed_acceptance())

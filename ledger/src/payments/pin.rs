@@ -110,7 +110,8 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// Counts an order's seats towards the purchase limit of the card that pays for it. Rejects the payment if they would exceed the limit.
+    /// Counts an order's seats towards the purchase limit of the card that pays for it. Rejects the payment if they
+    /// would exceed the limit.
     fn count_card(&mut self, id: OrderId, paid: Paid) -> Result<(), Rejection> {
         let Some(event) = self.events.get(&paid.event) else {
             return Ok(());
@@ -187,7 +188,8 @@ impl Ledger {
         self.feed.record(&mut self.seats.changes, started);
     }
 
-    /// Handles [`Message::LegPinned`]: records the pin of one leg, and starts the authorization once all legs are pinned.
+    /// Handles [`Message::LegPinned`]: records the pin of one leg, and starts the authorization once all legs are
+    /// pinned.
     pub(crate) fn leg_pinned(&mut self, leg: LegKey, now: Timestamp) {
         let Some(order) = self.orders.get_mut(&leg.order) else {
             return;
@@ -224,7 +226,8 @@ impl Ledger {
         }
     }
 
-    /// Returns an order to the state `Held` after a failed payment attempt, and unpins its legs. The order's deadline stays the same.
+    /// Returns an order to the state `Held` after a failed payment attempt, and unpins its legs. The order's deadline
+    /// stays the same.
     pub(crate) fn unpin_to_held(&mut self, id: OrderId, now: Timestamp) {
         self.abort_transaction_of(id);
         let Some(order) = self.orders.get_mut(&id) else {

@@ -21,7 +21,8 @@ impl Ledger {
         self.payments_due_of(limit, |_, _, _| true)
     }
 
-    /// The pending calls to the payment provider for which `wanted(order, step, attempt)` returns `true`, oldest first, at most `limit`.
+    /// The pending calls to the payment provider for which `wanted(order, step, attempt)` returns `true`, oldest first,
+    /// at most `limit`.
     pub fn payments_due_of(
         &self,
         limit: usize,
@@ -50,8 +51,8 @@ impl Ledger {
         self.payments.pending_count()
     }
 
-    /// Number of calls to the payment provider that are in progress at `now`. A call that has been pending for longer than
-    /// `PAYMENT_CALL_MS_MAX` is not counted.
+    /// Number of calls to the payment provider that are in progress at `now`. A call that has been pending for longer
+    /// than `PAYMENT_CALL_MS_MAX` is not counted.
     pub fn payment_calls_under_way(&self, now: Timestamp) -> usize {
         let from = Timestamp(now.0.saturating_sub(PAYMENT_CALL_MS_MAX));
         self.payments.pending_from(from)
@@ -68,8 +69,8 @@ impl Ledger {
         self.payments.get(AttemptKey { order, attempt })?.pending_step()
     }
 
-    /// Whether the ledger has already recorded this successful authorization or capture, so that proposing `RecordPayment` again would have
-    /// no effect.
+    /// Whether the ledger has already recorded this successful authorization or capture, so that proposing
+    /// `RecordPayment` again would have no effect.
     ///
     /// A replica that lags behind may wrongly return `false`, but never wrongly returns `true`.
     pub fn is_payment_recorded(
@@ -86,12 +87,12 @@ impl Ledger {
 
     /// Records the payment provider's answer about a payment.
     ///
-    /// If the order is unknown, its payment may be refunded. That would be wrong for an order that is only unknown because it was archived,
-    /// so the caller may first search the archive for the order.
+    /// If the order is unknown, its payment may be refunded. That would be wrong for an order that is only unknown
+    /// because it was archived, so the caller may first search the archive for the order.
     ///
-    /// `drops` detects an outdated search. It is the number of events that the shard had archived before the search (`Ledger::drops`), or 0
-    /// if there was no search. If the shard has archived more events since, the search may have missed the order; see
-    /// [`Command::RecordLatePayment`](crate::Command::RecordLatePayment).
+    /// `drops` detects an outdated search. It is the number of events that the shard had archived before the search
+    /// (`Ledger::drops`), or 0 if there was no search. If the shard has archived more events since, the search may have
+    /// missed the order; see [`Command::RecordLatePayment`](crate::Command::RecordLatePayment).
     pub(crate) fn record_payment(
         &mut self,
         key: AttemptKey,
@@ -125,8 +126,8 @@ impl Ledger {
             self.payment_acceptance(id)?;
             return Err(Rejection::PaymentStale);
         }
-        // The provider's reports do not identify one of several tries of a refund. After a failure, only `RecordRefund` counts,
-        // which names its try.
+        // The provider's reports do not identify one of several tries of a refund. After a failure, only `RecordRefund`
+        // counts, which names its try.
         if step == PaymentStep::Refund && known.is_some_and(|known| known.refund_failures() > 0) {
             return Err(Rejection::PaymentStale);
         }
@@ -238,7 +239,8 @@ impl Ledger {
         }
     }
 
-    /// Handles a declined payment: the order returns to `Held`, or ends if its deadline has passed or no attempts are left.
+    /// Handles a declined payment: the order returns to `Held`, or ends if its deadline has passed or no attempts are
+    /// left.
     fn declined(&mut self, id: OrderId, result: &PaymentResult, now: Timestamp) {
         let Some(order) = self.orders.get(&id) else {
             return;
@@ -262,8 +264,8 @@ impl Ledger {
         }
     }
 
-    /// Marks the outcome of an order's authorization as unknown. That is not a failure: the legs stay pinned, and the deadline
-    /// stays the same.
+    /// Marks the outcome of an order's authorization as unknown. That is not a failure: the legs stay pinned, and the
+    /// deadline stays the same.
     fn in_doubt(&mut self, id: OrderId) {
         let Some(order) = self.orders.get_mut(&id) else {
             return;
@@ -279,8 +281,8 @@ impl Ledger {
         }
     }
 
-    /// Starts to cancel an order's payment authorization, because the payment provider has never reported its outcome. The order's seats
-    /// stay pinned until the cancellation has succeeded.
+    /// Starts to cancel an order's payment authorization, because the payment provider has never reported its outcome.
+    /// The order's seats stay pinned until the cancellation has succeeded.
     pub(crate) fn cancel_payment(&mut self, id: OrderId, now: Timestamp) {
         let Some(order) = self.orders.get_mut(&id) else {
             return;

@@ -15,9 +15,9 @@ impl Ledger {
         self.refund_order_less_fee(id, 0, Money::ZERO, now)
     }
 
-    /// Begins the refund of a whole order; for a paid order, this always succeeds. `kept_share` is the fee that the caller has already
-    /// retained, in hundredths of a percent of the price. Example: with 1,000 (10 %), an order of 50 refunds 45. `fee` is the
-    /// retained amount.
+    /// Begins the refund of a whole order; for a paid order, this always succeeds. `kept_share` is the fee that the
+    /// caller has already retained, in hundredths of a percent of the price. Example: with 1,000 (10 %), an order of 50
+    /// refunds 45. `fee` is the retained amount.
     pub(super) fn refund_order_less_fee(
         &mut self,
         id: OrderId,
@@ -98,12 +98,12 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// Handles the provider's report that a payment was refunded in full, usually in the provider's dashboard: the order's tickets become
-    /// void.
+    /// Handles the provider's report that a payment was refunded in full, usually in the provider's dashboard: the
+    /// order's tickets become void.
     ///
-    /// If the ledger already shows the whole payment as refunded, the report is rejected as stale. Example: an order has one paid and one
-    /// complimentary ticket, and Usher refunds the paid ticket. The provider then reports a full refund, which must not void the
-    /// complimentary ticket.
+    /// If the ledger already shows the whole payment as refunded, the report is rejected as stale. Example: an order
+    /// has one paid and one complimentary ticket, and Usher refunds the paid ticket. The provider then reports a full
+    /// refund, which must not void the complimentary ticket.
     pub(super) fn refunded_by_provider(&mut self, key: AttemptKey, now: Timestamp) -> Outcome {
         let order = self.orders.get(&key.order);
         let is_paid = |order: &Order| order.attempts == key.attempt && order.state() == OrderState::Paid;
@@ -127,8 +127,9 @@ impl Ledger {
         self.payment_acceptance(key.order)
     }
 
-    /// Marks an order as `Refunded` after its refund was settled outside the usual call to the payment provider, for example by a clerk's
-    /// payout. `key` identifies the refunded payment. Nothing happens unless that is the order's main payment.
+    /// Marks an order as `Refunded` after its refund was settled outside the usual call to the payment provider, for
+    /// example by a clerk's payout. `key` identifies the refunded payment. Nothing happens unless that is the order's
+    /// main payment.
     pub(crate) fn refund_ended(&mut self, key: AttemptKey) {
         if self.orders.get(&key.order).map(Order::payment_key) == Some(key) {
             self.refunded(key.order);

@@ -1,10 +1,11 @@
 //! Storage of the ids that the payment provider assigns to the refunds which Usher requests.
 //!
-//! Some providers identify a refund in their notices only by their own id. Without the stored id, Usher would mistake its own refund for
-//! one that a person has made in the provider's dashboard, and count it twice.
+//! Some providers identify a refund in their notices only by their own id. Without the stored id, Usher would mistake
+//! its own refund for one that a person has made in the provider's dashboard, and count it twice.
 //!
-//! A refund that finds less money than it has requested counts as made in full, because the buyer has the rest from refunds in the
-//! dashboard. The report of such a refund takes over its part, so that each failure makes only its own amount a debt.
+//! A refund that finds less money than it has requested counts as made in full, because the buyer has the rest from
+//! refunds in the dashboard. The report of such a refund takes over its part, so that each failure makes only its own
+//! amount a debt.
 
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::reference::RefundCall;
@@ -21,8 +22,8 @@ impl Ledger {
         self.refund_calls.get(&order).map_or(&[], Vec::as_slice)
     }
 
-    /// The amount that an order's refunds count as made, although it comes from refunds in the provider's dashboard that are not reported
-    /// yet. It is 30 if the reversal of a payment of 100 has paid 70.
+    /// The amount that an order's refunds count as made, although it comes from refunds in the provider's dashboard
+    /// that are not reported yet. It is 30 if the reversal of a payment of 100 has paid 70.
     pub fn unreported_refunds(&self, order: OrderId) -> Money {
         self.shortfalls(order).map(|(_, amount)| amount).sum()
     }
@@ -42,7 +43,8 @@ impl Ledger {
         })
     }
 
-    /// Records that a refund in the provider's dashboard has paid `amount` of [`Self::unreported_refunds`]. No sum changes.
+    /// Records that a refund in the provider's dashboard has paid `amount` of [`Self::unreported_refunds`]. No sum
+    /// changes.
     pub(super) fn assign_shortfalls(&mut self, order: OrderId, mut amount: Money) -> Outcome {
         let payer = self.dashboard_payer(self.paid_order(order)?);
         self.begin_posting(order);
@@ -53,8 +55,8 @@ impl Ledger {
         self.payment_acceptance(order)
     }
 
-    /// Handles [`Command::RecordRefundCall`](crate::Command::RecordRefundCall): stores the provider's id of a refund that Usher has
-    /// requested, or adds the paid amount to a stored id.
+    /// Handles [`Command::RecordRefundCall`](crate::Command::RecordRefundCall): stores the provider's id of a refund
+    /// that Usher has requested, or adds the paid amount to a stored id.
     ///
     /// # Errors
     /// `PaymentStale` if the call adds nothing, if the order was never paid, or if the order has no such refund.

@@ -2,16 +2,16 @@
 
 use crate::Money;
 
-/// The money of an order's own payment, split into three amounts. A loss, such as a chargeback, is deducted first from `owed`, then from
-/// `held`, and last from `other`.
+/// The money of an order's own payment, split into three amounts. A loss, such as a chargeback, is deducted first from
+/// `owed`, then from `held`, and last from `other`.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct OwnMoney {
     /// The money that is due to the buyer and has not been refunded.
     pub(crate) owed: Money,
     /// The money that pays for valid tickets.
     pub(crate) held: Money,
-    /// The rest of the order's money, such as retained fees and money that has become store credit. A loss such as a chargeback is deducted
-    /// from this amount only after `owed` and `held` are used up.
+    /// The rest of the order's money, such as retained fees and money that has become store credit. A loss such as a
+    /// chargeback is deducted from this amount only after `owed` and `held` are used up.
     pub(crate) other: Money,
 }
 
@@ -21,8 +21,8 @@ impl OwnMoney {
     }
 }
 
-/// The money that a ticket exchange has moved from the old order to the new order. It is split into four amounts: owed to the buyer, paying
-/// for valid tickets, turned into store credit, and the rest.
+/// The money that a ticket exchange has moved from the old order to the new order. It is split into four amounts: owed
+/// to the buyer, paying for valid tickets, turned into store credit, and the rest.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Share {
     /// The money that is due to the buyer and has not been refunded.
@@ -31,14 +31,15 @@ pub(crate) struct Share {
     pub(crate) held: Money,
     /// The part of the money moved by an exchange that the buyer has since received as store credit.
     pub(crate) credited: Money,
-    /// The part of the new order's money that the organizer has kept as a fee, or that was already paid out to the buyer.
+    /// The part of the new order's money that the organizer has kept as a fee, or that was already paid out to the
+    /// buyer.
     pub(crate) rest: Money,
 }
 
 impl Share {
-    /// Splits the money that an exchange has moved to a new order into the part that a dispute of `amount` takes, and the remainder. The
-    /// dispute first takes money that is owed to the buyer, and then money that pays for tickets. Example: 10 are owed and 50 pay for
-    /// tickets. A dispute of 30 takes the 10 and 20 of the 50, so 30 remain.
+    /// Splits the money that an exchange has moved to a new order into the part that a dispute of `amount` takes, and
+    /// the remainder. The dispute first takes money that is owed to the buyer, and then money that pays for tickets.
+    /// Example: 10 are owed and 50 pay for tickets. A dispute of 30 takes the 10 and 20 of the 50, so 30 remain.
     pub(crate) fn split(self, amount: Money) -> (Self, Self) {
         let owed = self.owed.min(amount);
         let held = self.held.min(amount - owed);
@@ -55,8 +56,8 @@ impl Share {
         (covered, left)
     }
 
-    /// Divides a loss of `amount`, such as a chargeback, between an order's `own` money and the `shares` that exchanges have moved to new
-    /// orders. Returns the amounts taken from `own`, and the total taken from each share.
+    /// Divides a loss of `amount`, such as a chargeback, between an order's `own` money and the `shares` that exchanges
+    /// have moved to new orders. Returns the amounts taken from `own`, and the total taken from each share.
     ///
     /// The loss is taken in four steps, and in each step from `own` before the shares:
     ///
@@ -65,8 +66,8 @@ impl Share {
     /// 3. `own.other`, and money of the shares that has become store credit;
     /// 4. the rest of the shares.
     ///
-    /// Example: the order owes 10 and has 20 for tickets; one share owes 5 and has 50 for tickets. A loss of 70 takes 10, 5, 20 and 35 in
-    /// this sequence, so the order bears 30 and the share 40.
+    /// Example: the order owes 10 and has 20 for tickets; one share owes 5 and has 50 for tickets. A loss of 70 takes
+    /// 10, 5, 20 and 35 in this sequence, so the order bears 30 and the share 40.
     pub(crate) fn divide(mut amount: Money, own: OwnMoney, shares: &[Self]) -> (OwnMoney, Vec<Money>) {
         let mut take = |available: Money| {
             let taken = available.min(amount);

@@ -18,11 +18,12 @@ impl Ledger {
         known.is_some_and(|known| known.contains(&report))
     }
 
-    /// Handles [`Command::RecordReturned`](crate::Command::RecordReturned) for a payment provider that reports each refund separately,
-    /// instead of the total refunded so far. The reported amount is added to the known refunds. Example: if the ledger has refunds of 30, a
-    /// reported refund of 20 is handled like a reported total of 50.
+    /// Handles [`Command::RecordReturned`](crate::Command::RecordReturned) for a payment provider that reports each
+    /// refund separately, instead of the total refunded so far. The reported amount is added to the known refunds.
+    /// Example: if the ledger has refunds of 30, a reported refund of 20 is handled like a reported total of 50.
     ///
-    /// The report first takes over [`Self::unreported_refunds`], because that money is counted already. Only the rest can settle a debt.
+    /// The report first takes over [`Self::unreported_refunds`], because that money is counted already. Only the rest
+    /// can settle a debt.
     ///
     /// A report with an amount of 0 changes no amounts, and is only remembered as handled.
     pub(crate) fn record_single_refund(

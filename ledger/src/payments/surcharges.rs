@@ -1,7 +1,7 @@
 //! Surcharges: price differences that the box office collects when it moves a paid order to better seats.
 //!
-//! A surcharge is stored separately from the order's checkout payment, because the box office has to refund it, and the payment provider
-//! cannot.
+//! A surcharge is stored separately from the order's checkout payment, because the box office has to refund it, and the
+//! payment provider cannot.
 
 use super::{Attempt, AttemptKey, AttemptState, PaymentKind, Payments, RareFields, RefundDetails};
 use crate::ids::*;
@@ -17,8 +17,8 @@ impl Order {
         !self.moves().is_empty() || self.exchanged_from().is_some()
     }
 
-    /// Adds to `places` the places that the same tickets had in the order before they were moved to other seats. Example: if a ticket was
-    /// moved from place 0 to place 2, the set {2} becomes {0, 2}.
+    /// Adds to `places` the places that the same tickets had in the order before they were moved to other seats.
+    /// Example: if a ticket was moved from place 0 to place 2, the set {2} becomes {0, 2}.
     pub(crate) fn with_earlier_places(&self, places: PlaceMask) -> PlaceMask {
         let pairs = self.moves().iter().rev().flat_map(|moved| moved.pairs());
         pairs.fold(places, |all, (from, to)| {
@@ -30,9 +30,9 @@ impl Order {
         })
     }
 
-    /// The sum of the surcharges that the buyer has paid to move the tickets at `places` to more expensive seats. A ticket's surcharge is
-    /// its price less the lowest price that it ever had. Example: a ticket that was moved from a €40 seat to a €60 seat has a surcharge of
-    /// €20.
+    /// The sum of the surcharges that the buyer has paid to move the tickets at `places` to more expensive seats. A
+    /// ticket's surcharge is its price less the lowest price that it ever had. Example: a ticket that was moved from a
+    /// €40 seat to a €60 seat has a surcharge of €20.
     fn surcharges_for(&self, places: PlaceMask) -> Money {
         let surcharges = places.places().filter_map(|place| {
             let prices = self.prices_of(self.with_earlier_places(PlaceMask::of(place)));
@@ -43,8 +43,8 @@ impl Order {
 }
 
 impl Payments {
-    /// The keys of the payment records for an order's surcharges, including records that were split off a surcharge. A surcharge is the
-    /// price difference that a buyer pays for a move to better seats.
+    /// The keys of the payment records for an order's surcharges, including records that were split off a surcharge. A
+    /// surcharge is the price difference that a buyer pays for a move to better seats.
     pub(crate) fn surcharges(&self, order: &Order) -> impl Iterator<Item = AttemptKey> + use<'_> {
         // Most orders need no search.
         let may_have_any = order.may_have_surcharges();
@@ -54,8 +54,8 @@ impl Payments {
         keys.take_while(|key| self.get(*key).is_some())
     }
 
-    /// The money that is left of an order's checkout payment and surcharges after refunds, fees and disputes. Example: a payment of 100 and
-    /// a surcharge of 20, less a refund of 30, leave 90.
+    /// The money that is left of an order's checkout payment and surcharges after refunds, fees and disputes. Example:
+    /// a payment of 100 and a surcharge of 20, less a refund of 30, leave 90.
     pub(crate) fn kept_of(&self, order: &Order) -> Money {
         let own = self.kept(AttemptKey {
             order: order.id,
@@ -67,8 +67,8 @@ impl Payments {
 }
 
 impl Ledger {
-    /// Checks that an order can store one more surcharge and one more partial refund. Each takes one of the order's limited payment
-    /// numbers.
+    /// Checks that an order can store one more surcharge and one more partial refund. Each takes one of the order's
+    /// limited payment numbers.
     pub(crate) fn check_payment_numbers(&self, order: &Order) -> Result<(), Rejection> {
         let is_free = |attempt| {
             let order = order.id;
@@ -83,13 +83,14 @@ impl Ledger {
         }
     }
 
-    /// Decides how much of the amount `surplus` is refunded from which payment when the tickets at the places `seats` are returned.
+    /// Decides how much of the amount `surplus` is refunded from which payment when the tickets at the places `seats`
+    /// are returned.
     ///
-    /// Money is refunded where it was paid. Example: one of two tickets was bought online for 40 and upgraded at a till for 20. Its return
-    /// refunds 40 online and 20 at the till.
+    /// Money is refunded where it was paid. Example: one of two tickets was bought online for 40 and upgraded at a till
+    /// for 20. Its return refunds 40 online and 20 at the till.
     ///
-    /// Surcharges are refunded before the checkout payment, unless the remaining tickets need them. The surcharges of the returned tickets
-    /// come first. Below cluster version 5, the checkout payment is refunded before any surcharge.
+    /// Surcharges are refunded before the checkout payment, unless the remaining tickets need them. The surcharges of
+    /// the returned tickets come first. Below cluster version 5, the checkout payment is refunded before any surcharge.
     pub(crate) fn refund_sources(&self, order: &Order, surplus: Money, seats: PlaceMask) -> Vec<(AttemptKey, Money)> {
         let own = order.payment_key();
         let mut surcharges: Vec<AttemptKey> = self.payments.surcharges(order).collect();
@@ -112,9 +113,9 @@ impl Ledger {
         std::iter::once((own, from_own)).chain(from_surcharges).collect()
     }
 
-    /// Records a surcharge of `amount` that the box office has collected for the order's places `seats`. `method` names the till that took
-    /// the money. If the order has no captured payment, for example because its tickets were free, the surcharge is stored as the order's
-    /// main payment.
+    /// Records a surcharge of `amount` that the box office has collected for the order's places `seats`. `method` names
+    /// the till that took the money. If the order has no captured payment, for example because its tickets were free,
+    /// the surcharge is stored as the order's main payment.
     pub(crate) fn record_surcharge(
         &mut self,
         id: OrderId,

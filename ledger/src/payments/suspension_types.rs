@@ -14,8 +14,8 @@ pub enum SuspensionCause {
     RefundFailed,
     /// A bank statement has a debit for the order. A clerk has to decide whether it is a reversal or a refund.
     BankDebit,
-    /// The order's event was cancelled, and its money is going back to the online payment from which an exchange has brought it. From
-    /// cluster version 8 on.
+    /// The order's event was cancelled, and its money is going back to the online payment from which an exchange has
+    /// brought it. From cluster version 8 on.
     Exchange,
     /// A restore or a repair may have lost a refund or a payout, and a person has to decide. From cluster version 8 on.
     Restore,
@@ -38,24 +38,24 @@ impl SuspensionCause {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct RecordSuspension {
     pub order: OrderId,
-    /// The provider's id of the failed capture or refund, or the id of the bank statement's entry. Reports with the same id are about one
-    /// suspension.
+    /// The provider's id of the failed capture or refund, or the id of the bank statement's entry. Reports with the
+    /// same id are about one suspension.
     pub id: String,
     pub cause: SuspensionCause,
-    /// Whether the report begins the suspension (`true`) or ends it (`false`). An end that arrives first is stored too, so that the delayed
-    /// report of the beginning has no effect.
+    /// Whether the report begins the suspension (`true`) or ends it (`false`). An end that arrives first is stored too,
+    /// so that the delayed report of the beginning has no effect.
     pub is_open: bool,
     /// The amount of the capture, refund or bank debit whose outcome is open.
     pub amount: Money,
     /// The provider's explanation of the failure, which is shown to the organizer.
     pub reason: String,
-    /// When the report was made, by the clock of its sender. The time is used only to order reports about the same suspension: the latest
-    /// report applies. If two times are equal, the report that ends the suspension applies.
+    /// When the report was made, by the clock of its sender. The time is used only to order reports about the same
+    /// suspension: the latest report applies. If two times are equal, the report that ends the suspension applies.
     pub reported_at: Timestamp,
 }
 
-/// The stored state of a suspension: a capture, refund or bank debit whose outcome is or was in doubt. The fields come from the latest
-/// [`RecordSuspension`] command about it.
+/// The stored state of a suspension: a capture, refund or bank debit whose outcome is or was in doubt. The fields come
+/// from the latest [`RecordSuspension`] command about it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Suspension {
     pub id: Text,
@@ -65,7 +65,8 @@ pub struct Suspension {
     pub amount: Money,
     pub reason: Text,
     pub reported_at: Timestamp,
-    /// When the suspension last began, by the ledger's clock. Further reports of an open suspension do not move this time.
+    /// When the suspension last began, by the ledger's clock. Further reports of an open suspension do not move this
+    /// time.
     pub since: Timestamp,
 }
 

@@ -1,14 +1,15 @@
-//! Suspension of an order's refunds and payouts while the outcome of a capture, refund or bank debit is unknown (ADR 0144).
+//! Suspension of an order's refunds and payouts while the outcome of a capture, refund or bank debit is unknown (ADR
+//! 0144).
 //!
-//! The tickets of a suspended order stay valid, but no money is paid out for it. Returns, resales, exchanges, moves to seats at another
-//! price, refunds by clerks and payouts are refused. Some refunds cannot be refused, such as those for a cancelled event. Such a refund
-//! voids its tickets and waits in [`AttemptState::RefundSuspended`].
+//! The tickets of a suspended order stay valid, but no money is paid out for it. Returns, resales, exchanges, moves to
+//! seats at another price, refunds by clerks and payouts are refused. Some refunds cannot be refused, such as those for
+//! a cancelled event. Such a refund voids its tickets and waits in [`AttemptState::RefundSuspended`].
 //!
-//! A suspension creates no posting and never ends by itself. Once the outcome is known, a service records it with the usual command and
-//! then ends the suspension.
+//! A suspension creates no posting and never ends by itself. Once the outcome is known, a service records it with the
+//! usual command and then ends the suspension.
 //!
-//! Example: the capture of 100 fails, and the event is cancelled. If the provider captures the 100 later, their refund begins. If the
-//! capture fails permanently, there is nothing to refund, and the provider is not called.
+//! Example: the capture of 100 fails, and the event is cancelled. If the provider captures the 100 later, their refund
+//! begins. If the capture fails permanently, there is nothing to refund, and the provider is not called.
 
 use super::attempt::{AttemptKey, AttemptState};
 use super::suspension_types::{RecordSuspension, Suspension, SuspensionCause};
@@ -53,7 +54,8 @@ impl Ledger {
         }
     }
 
-    /// The state in which an online refund of this order begins: `RefundSuspended` while the order is suspended, otherwise `Refunding`.
+    /// The state in which an online refund of this order begins: `RefundSuspended` while the order is suspended,
+    /// otherwise `Refunding`.
     pub(crate) fn new_refund_call(&self, order: OrderId) -> AttemptState {
         if self.is_suspended(order) {
             AttemptState::RefundSuspended
@@ -62,12 +64,12 @@ impl Ledger {
         }
     }
 
-    /// Handles [`Command::RecordSuspension`](crate::Command::RecordSuspension): begins, updates or ends a suspension of an order's refunds
-    /// and payouts.
+    /// Handles [`Command::RecordSuspension`](crate::Command::RecordSuspension): begins, updates or ends a suspension of
+    /// an order's refunds and payouts.
     ///
     /// # Errors
-    /// `OrderInPayment` if the order's payment is still in progress, so the caller has to repeat the report later. `PaymentStale` if the
-    /// order is not paid, or if the ledger already has this report or a later one.
+    /// `OrderInPayment` if the order's payment is still in progress, so the caller has to repeat the report later.
+    /// `PaymentStale` if the order is not paid, or if the ledger already has this report or a later one.
     pub(crate) fn record_suspension(&mut self, report: &RecordSuspension) -> Outcome {
         let (id, now) = (report.order, self.clock.now);
         self.check_suspension(report)?;
@@ -141,8 +143,8 @@ impl Ledger {
         }
     }
 
-    /// Restarts a refund for which the provider has not been called for a long time, or never. The pauses between its retries and the
-    /// lifetime of its new idempotency key are measured from now.
+    /// Restarts a refund for which the provider has not been called for a long time, or never. The pauses between its
+    /// retries and the lifetime of its new idempotency key are measured from now.
     pub(crate) fn call_refund_again(&mut self, key: AttemptKey, now: Timestamp) {
         let state = self.new_refund_call(key.order);
         let restarts = self.version >= version::SUSPENSIONS;

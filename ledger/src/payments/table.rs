@@ -32,8 +32,9 @@ impl Keyed for Record {
     }
 }
 
-/// Every possible table key, used or not, of an order's attempts to pay, and of the parts of its payment that were refunded or kept as a
-/// fee. It omits price differences that the box office has collected (`Surcharge`), and money that no order accounts for (`Unclaimed`).
+/// Every possible table key, used or not, of an order's attempts to pay, and of the parts of its payment that were
+/// refunded or kept as a fee. It omits price differences that the box office has collected (`Surcharge`), and money
+/// that no order accounts for (`Unclaimed`).
 pub(super) fn keys_of_order(order: OrderId) -> impl Iterator<Item = AttemptKey> {
     let numbers = (1..=PAYMENT_ATTEMPTS_MAX).chain(PaymentKind::Part.numbers());
     numbers.map(move |attempt| AttemptKey { order, attempt })
@@ -50,8 +51,9 @@ pub struct Payments {
     tests: BTreeSet<AttemptKey>,
 }
 
-/// The two sort keys of a payment attempt in the table's indexes: the time since which its call to the provider has been pending, and the
-/// time at which the pause of its refund ends. Each is `None` if the attempt is not in that index.
+/// The two sort keys of a payment attempt in the table's indexes: the time since which its call to the provider has
+/// been pending, and the time at which the pause of its refund ends. Each is `None` if the attempt is not in that
+/// index.
 fn entries(attempt: &Attempt) -> [Option<Timestamp>; 2] {
     let pending = attempt.pending_step().map(|_| attempt.since);
     [pending, attempt.refund_due()]
@@ -62,16 +64,16 @@ impl Payments {
         self.attempts.get(&key).map(|record| &record.attempt)
     }
 
-    /// The amount of a captured payment that has not been refunded, retained as a fee, or disputed. For example, it is 70 for a payment of
-    /// 100 with a refund of 30. The result is 0 if the payment is not in the state `Captured`.
+    /// The amount of a captured payment that has not been refunded, retained as a fee, or disputed. For example, it is
+    /// 70 for a payment of 100 with a refund of 30. The result is 0 if the payment is not in the state `Captured`.
     pub(crate) fn kept(&self, key: AttemptKey) -> Money {
         let captured = self.get(key);
         let captured = captured.filter(|attempt| attempt.state == AttemptState::Captured);
         captured.map_or(Money::ZERO, |attempt| attempt.amount)
     }
 
-    /// Keys of an order's payment attempts, surcharges and payment parts, in ascending order. Payments of the kind `Unclaimed` are left
-    /// out, even if they are stored under the order's id.
+    /// Keys of an order's payment attempts, surcharges and payment parts, in ascending order. Payments of the kind
+    /// `Unclaimed` are left out, even if they are stored under the order's id.
     pub(crate) fn keys_of(&self, order: &Order) -> Vec<AttemptKey> {
         let key = |attempt| AttemptKey {
             order: order.id,
@@ -175,8 +177,8 @@ impl Payments {
         self.pending.iter().chain(&self.paused).map(|(_, key)| *key)
     }
 
-    /// Adjusts the timestamps of unfinished payment attempts and paused refunds after the ledger's clock was set back. A paused refund
-    /// keeps the waiting time that it had left.
+    /// Adjusts the timestamps of unfinished payment attempts and paused refunds after the ledger's clock was set back.
+    /// A paused refund keeps the waiting time that it had left.
     pub(crate) fn rewind(&mut self, rewind: Rewind) {
         let keys: Vec<AttemptKey> = self.unfinished().collect();
         for key in keys {
@@ -232,8 +234,8 @@ impl Payments {
         old.map(|(_, key)| *key)
     }
 
-    /// Iterates over the pending calls to the payment provider, oldest first. A call is included only if the filter `wanted(order, step,
-    /// attempt)` returns `true`.
+    /// Iterates over the pending calls to the payment provider, oldest first. A call is included only if the filter
+    /// `wanted(order, step, attempt)` returns `true`.
     pub(crate) fn due(
         &self,
         mut wanted: impl FnMut(OrderId, PaymentStep, u8) -> bool,
@@ -266,8 +268,8 @@ impl Payments {
         })
     }
 
-    /// Whether `key` names a checkout payment or a surcharge, and its order has parts that were split off a payment, for example by a
-    /// partial refund.
+    /// Whether `key` names a checkout payment or a surcharge, and its order has parts that were split off a payment,
+    /// for example by a partial refund.
     fn has_parts(&self, key: AttemptKey) -> bool {
         let first = AttemptKey {
             attempt: PaymentKind::Part.first_number(),
@@ -276,7 +278,8 @@ impl Payments {
         key.kind().is_order_charge() && self.get(first).is_some()
     }
 
-    /// Whether the indexes list exactly the attempts with a pending call, those with a paused refund, and the test payments.
+    /// Whether the indexes list exactly the attempts with a pending call, those with a paused refund, and the test
+    /// payments.
     pub(crate) fn indexes_are_consistent(&self) -> bool {
         let mut expected = [BTreeSet::new(), BTreeSet::new()];
         for (key, attempt) in self.sorted() {

@@ -1,6 +1,7 @@
 //! Payments with a provider's test keys, in which no money has moved (ADR 0138).
 //!
-//! The ledger only records which payments these are, and numbers their invoices apart. A service voids their orders when the shop goes live.
+//! The ledger only records which payments these are, and numbers their invoices apart. A service voids their orders
+//! when the shop goes live.
 
 use super::attempt::{Attempt, AttemptKey};
 use super::dispute_types::{Dispute, DisputeStatus};

@@ -1,7 +1,8 @@
-//! Tills: money that the box office takes itself, in cash, with a card terminal or by bank transfer. No payment provider is involved.
+//! Tills: money that the box office takes itself, in cash, with a card terminal or by bank transfer. No payment
+//! provider is involved.
 //!
-//! The payment method of such a payment names the till, for example `office:cash:` followed by the clerk's id. The same text is stored as
-//! the payment's reference.
+//! The payment method of such a payment names the till, for example `office:cash:` followed by the clerk's id. The same
+//! text is stored as the payment's reference.
 
 use crate::ids::BuyerId;
 
@@ -39,16 +40,16 @@ impl OfficeWay {
         Self::ALL.into_iter().find(|way| way.name() == name)
     }
 
-    /// The text that is stored as the payment method when `clerk` takes money in this way, for example `office:cash:` followed by the
-    /// clerk's id.
+    /// The text that is stored as the payment method when `clerk` takes money in this way, for example `office:cash:`
+    /// followed by the clerk's id.
     pub fn method(self, clerk: u128) -> String {
         format!("{PREFIX}{}:{clerk:032x}", self.name())
     }
 }
 
 impl Till {
-    /// Parses the till (a clerk and a payment method, such as cash) from the stored method or reference of a box office payment. Returns
-    /// `None` for an online payment.
+    /// Parses the till (a clerk and a payment method, such as cash) from the stored method or reference of a box office
+    /// payment. Returns `None` for an online payment.
     pub fn parse(reference: &str) -> Option<Self> {
         let (way, clerk) = reference.strip_prefix(PREFIX)?.split_once(':')?;
         Some(Self {
@@ -58,19 +59,21 @@ impl Till {
     }
 }
 
-/// Builds the payment reference under which the new order of an exchange records the money that it received from the old order. `way` is
-/// the method with which the old tickets were paid; see [`TicketValue::way`](crate::exchanges::TicketValue::way).
+/// Builds the payment reference under which the new order of an exchange records the money that it received from the
+/// old order. `way` is the method with which the old tickets were paid; see
+/// [`TicketValue::way`](crate::exchanges::TicketValue::way).
 pub(crate) fn exchange_reference(way: Option<OfficeWay>) -> String {
     format!("{EXCHANGE_PREFIX}{}", way.map_or("online", OfficeWay::name))
 }
 
-/// For a payment whose money came from an exchange of tickets, the name of the method with which the old tickets were paid. `None` for the
-/// reference of any other payment.
+/// For a payment whose money came from an exchange of tickets, the name of the method with which the old tickets were
+/// paid. `None` for the reference of any other payment.
 pub(crate) fn exchanged_method(reference: &str) -> Option<&str> {
     reference.strip_prefix(EXCHANGE_PREFIX)
 }
 
-/// Whether a text begins with the prefix of the box office's payment methods. Buyers must not submit such a payment method.
+/// Whether a text begins with the prefix of the box office's payment methods. Buyers must not submit such a payment
+/// method.
 pub fn is_office_method(method: &str) -> bool {
     method.starts_with(PREFIX)
 }

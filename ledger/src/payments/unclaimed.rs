@@ -17,8 +17,9 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// Schedules the return of a payment that belongs to no known order. The payment worker looks the payment up first, because the report
-    /// may be wrong, and then cancels it. If it cannot be cancelled, it was captured, and is refunded.
+    /// Schedules the return of a payment that belongs to no known order. The payment worker looks the payment up first,
+    /// because the report may be wrong, and then cancels it. If it cannot be cancelled, it was captured, and is
+    /// refunded.
     pub(crate) fn return_unclaimed(
         &mut self,
         order: OrderId,
@@ -52,8 +53,8 @@ impl Ledger {
         Ok(unclaimed_acceptance())
     }
 
-    /// Records the payment provider's answer to the cancellation or refund of an unclaimed payment. An unclaimed payment is money at the
-    /// provider that no order expects, so the answer changes no order.
+    /// Records the payment provider's answer to the cancellation or refund of an unclaimed payment. An unclaimed
+    /// payment is money at the provider that no order expects, so the answer changes no order.
     pub(super) fn record_unclaimed(
         &mut self,
         key: AttemptKey,
@@ -76,8 +77,8 @@ impl Ledger {
     }
 }
 
-/// The result that a payment command returns if the ledger has no order for the payment. The result reports the order as closed, with a
-/// cancelled payment.
+/// The result that a payment command returns if the ledger has no order for the payment. The result reports the order
+/// as closed, with a cancelled payment.
 pub(super) fn unclaimed_acceptance() -> Acceptance {
     Acceptance::Payment {
         phase: OrderPhase::Closed(CloseReason::PaymentCancelled),

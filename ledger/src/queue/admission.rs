@@ -1,11 +1,13 @@
 //! Admission from the waiting room, by a cursor that only moves forward through the queue positions (P6).
 //!
-//! Buyers with a position below the cursor are admitted. A token bucket limits the cursor to the event's admission rate. The bucket holds
-//! the tokens for one second, or for one buyer if that is more, so that no rush follows a pause or an outage.
+//! Buyers with a position below the cursor are admitted. A token bucket limits the cursor to the event's admission
+//! rate. The bucket holds the tokens for one second, or for one buyer if that is more, so that no rush follows a pause
+//! or an outage.
 //!
-//! When few seats are left, admission is limited to two buyers per available seat, less the admitted buyers who are still choosing. The
-//! number of buyers who are still choosing is an estimate, because buyers who give up send no message. In that estimate, an admitted buyer
-//! without an order counts less as time passes. Otherwise a few people who have left would keep the last seats from everyone who waits.
+//! When few seats are left, admission is limited to two buyers per available seat, less the admitted buyers who are
+//! still choosing. The number of buyers who are still choosing is an estimate, because buyers who give up send no
+//! message. In that estimate, an admitted buyer without an order counts less as time passes. Otherwise a few people who
+//! have left would keep the last seats from everyone who waits.
 //!
 //! All times here are readings of the waiting room's [`TurnClock`](super::TurnClock).
 //!
@@ -22,30 +24,33 @@ use crate::ids::Timestamp;
 use crate::limits::{ADMISSION_INTERVAL_MS, PASS_DURATION_MS};
 use crate::seats::FirstOrders;
 
-/// The tokens that admitting one buyer takes from the token bucket. At a rate of `n` buyers per minute, the bucket gains `n` tokens per
-/// millisecond.
+/// The tokens that admitting one buyer takes from the token bucket. At a rate of `n` buyers per minute, the bucket
+/// gains `n` tokens per millisecond.
 const CREDIT_PER_BUYER: u64 = 60_000;
-/// Capacity of the admission token bucket: it holds the tokens that accrue in this many milliseconds, and at least enough for one buyer.
+/// Capacity of the admission token bucket: it holds the tokens that accrue in this many milliseconds, and at least
+/// enough for one buyer.
 const BURST_MS: u64 = 1_000;
-/// Longest time after admission from the waiting room during which a buyer without an order is assumed to be still choosing seats.
+/// Longest time after admission from the waiting room during which a buyer without an order is assumed to be still
+/// choosing seats.
 const CHOOSING_MS_MAX: u64 = 600_000;
 /// Assumed time from a buyer's admission to their order, until the first order gives a measurement.
 const TYPICAL_CHOOSING_MS: u64 = 60_000;
-/// Lower limit of the estimated time from a buyer's admission to their order. A shorter time cannot be observed, because shards report
-/// their orders and available seats only once per second.
+/// Lower limit of the estimated time from a buyer's admission to their order. A shorter time cannot be observed,
+/// because shards report their orders and available seats only once per second.
 const TYPICAL_CHOOSING_MS_MIN: u64 = 1_000;
 /// An admitted buyer no longer counts as choosing seats after this multiple of the typical time to an order.
 const CHOOSING_TIMES_MAX: u64 = 3;
-/// Number of buyers that the waiting room admits for each available seat. It is more than one, because not every admitted buyer buys a
-/// ticket.
+/// Number of buyers that the waiting room admits for each available seat. It is more than one, because not every
+/// admitted buyer buys a ticket.
 pub const BUYERS_PER_SEAT: u64 = 2;
 /// Time between two attempts to admit buyers while too few seats are available to admit more.
 const SCARCE_STOCK_INTERVAL_MS: u64 = 1_000;
-/// How long the history of the admission cursor is kept. The time is twice the validity of a queue pass, so older history could only
-/// concern passes that have expired.
+/// How long the history of the admission cursor is kept. The time is twice the validity of a queue pass, so older
+/// history could only concern passes that have expired.
 const MARKS_RETENTION_MS: u64 = 2 * PASS_DURATION_MS;
 
-/// One entry in the history of a waiting room's admission: the position of the cursor at a point in time, with the counts of that moment.
+/// One entry in the history of a waiting room's admission: the position of the cursor at a point in time, with the
+/// counts of that moment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct CursorMark {
     pub at: Timestamp,
@@ -54,7 +59,8 @@ pub struct CursorMark {
     pub available: u64,
     /// Number of admitted buyers who had opened an order when this position of the admission cursor was recorded.
     pub first_orders: u64,
-    /// Number of queue positions that the cursor had skipped up to this step because their email address was not verified; see [`Calls`].
+    /// Number of queue positions that the cursor had skipped up to this step because their email address was not
+    /// verified; see [`Calls`].
     pub passed: u64,
     pub late_admitted: u64,
 }
@@ -65,8 +71,9 @@ impl CursorMark {
         self.progress().saturating_sub(self.passed)
     }
 
-    /// A number that orders the entries of the admission history, because it grows from each entry to the next. It is the cursor's
-    /// position, plus the number of buyers who were admitted after the cursor had skipped them for an unverified email address.
+    /// A number that orders the entries of the admission history, because it grows from each entry to the next. It is
+    /// the cursor's position, plus the number of buyers who were admitted after the cursor had skipped them for an
+    /// unverified email address.
     pub(super) fn progress(&self) -> u64 {
         self.cursor + self.late_admitted
     }
@@ -81,8 +88,8 @@ pub(super) struct Terms {
     pub(super) joined: u64,
     pub(super) available: u64,
     pub(super) hold_ms: u64,
-    /// How many admitted buyers have opened an order, and how long they took in total. `None` if the cluster version is too old to count
-    /// these orders.
+    /// How many admitted buyers have opened an order, and how long they took in total. `None` if the cluster version is
+    /// too old to count these orders.
     pub(super) first_orders: Option<FirstOrders>,
 }
 
@@ -95,8 +102,8 @@ impl Terms {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Admission {
     pub(super) cursor: u64,
-    /// The number of tokens in the token bucket that limits how fast buyers are admitted from the waiting room. Admitting one buyer takes
-    /// [`CREDIT_PER_BUYER`] tokens.
+    /// The number of tokens in the token bucket that limits how fast buyers are admitted from the waiting room.
+    /// Admitting one buyer takes [`CREDIT_PER_BUYER`] tokens.
     pub(super) credit: u64,
     /// The time at which `credit`, the token bucket that limits the admission rate, was last updated.
     pub(super) stepped_at: Timestamp,
@@ -119,7 +126,8 @@ impl Admission {
 
     /// Moves the cursor and returns the number of buyers admitted.
     ///
-    /// `is_verified` returns whether the buyer at a position has verified their email address. It is `None` if all have.
+    /// `is_verified` returns whether the buyer at a position has verified their email address. It is `None` if all
+    /// have.
     pub(super) fn step(&mut self, is_verified: Option<&dyn Fn(u64) -> bool>, terms: Terms, now: Timestamp) -> u64 {
         let earned = now.since_ms(self.stepped_at).saturating_mul(terms.rate);
         // The bucket may hold a fraction of a buyer more, which a slightly late step has earned.
@@ -150,8 +158,8 @@ impl Admission {
         admitted
     }
 
-    /// The earliest time at which the waiting room may admit another buyer. `None` if waiting alone does not help: the admission rate is 0,
-    /// no seats are available, or the queue is empty.
+    /// The earliest time at which the waiting room may admit another buyer. `None` if waiting alone does not help: the
+    /// admission rate is 0, no seats are available, or the queue is empty.
     pub(super) fn next_step(&self, terms: Terms, now: Timestamp) -> Option<Timestamp> {
         let is_empty = terms.joined == self.cursor && self.calls.late_waiting() == 0;
         if terms.rate == 0 || terms.available == 0 || is_empty {
@@ -169,29 +177,30 @@ impl Admission {
 
     /// The time at which the admission cursor passed a queue position; `None` if it has not yet.
     ///
-    /// Only the last [`MARKS_RETENTION_MS`] of the cursor's history are kept. For a position that was passed earlier, the result can be
-    /// later than the true time, but is still old enough for the queue pass to count as expired.
+    /// Only the last [`MARKS_RETENTION_MS`] of the cursor's history are kept. For a position that was passed earlier,
+    /// the result can be later than the true time, but is still old enough for the queue pass to count as expired.
     pub(super) fn reached(&self, position: u64) -> Option<Timestamp> {
         let at = self.marks.partition_point(|mark| mark.cursor <= position);
         self.marks.get(at).map(|mark| mark.at)
     }
 
-    /// The admission time of a buyer who verified their email address after the cursor had skipped them; `None` while the buyer waits.
-    /// `late` is the buyer's index among all buyers who verified late. For an admission that is older than the cursor's stored history, the
-    /// result can be later than the true time; see [`Self::reached`].
+    /// The admission time of a buyer who verified their email address after the cursor had skipped them; `None` while
+    /// the buyer waits. `late` is the buyer's index among all buyers who verified late. For an admission that is older
+    /// than the cursor's stored history, the result can be later than the true time; see [`Self::reached`].
     pub(super) fn reached_late(&self, late: u32) -> Option<Timestamp> {
         let is_earlier = |mark: &CursorMark| mark.late_admitted <= late.into();
         let at = self.marks.partition_point(is_earlier);
         self.marks.get(at).map(|mark| mark.at)
     }
 
-    /// The cursor's present position, plus the number of skipped buyers who later verified their email address and were admitted.
+    /// The cursor's present position, plus the number of skipped buyers who later verified their email address and were
+    /// admitted.
     pub(super) fn progress(&self) -> u64 {
         self.cursor + self.calls.late_admitted
     }
 
-    /// How many more buyers the waiting room can admit, given the number of available seats. Admitted buyers who are probably still
-    /// choosing seats are deducted.
+    /// How many more buyers the waiting room can admit, given the number of available seats. Admitted buyers who are
+    /// probably still choosing seats are deducted.
     fn servable(&self, terms: Terms, now: Timestamp) -> u64 {
         let choosing = match terms.first_orders {
             Some(first_orders) => self.choosing(first_orders, now),
@@ -203,8 +212,9 @@ impl Admission {
         (terms.available * BUYERS_PER_SEAT).saturating_sub(choosing)
     }
 
-    /// Estimates how many admitted buyers are still choosing seats. Each admitted buyer without an order has a weight that starts at 1 and
-    /// falls linearly to 0. It reaches 0 after three times the typical time from admission to order.
+    /// Estimates how many admitted buyers are still choosing seats. Each admitted buyer without an order has a weight
+    /// that starts at 1 and falls linearly to 0. It reaches 0 after three times the typical time from admission to
+    /// order.
     fn choosing(&self, first_orders: FirstOrders, now: Timestamp) -> u64 {
         let typical_ms = first_orders
             .choosing_ms
@@ -231,9 +241,9 @@ impl Admission {
         u64::try_from(weight.checked_div(all).unwrap_or(0)).unwrap_or(u64::MAX)
     }
 
-    /// Estimates how many admitted buyers are still choosing seats, for old cluster versions that do not count orders. The estimate is the
-    /// number of buyers admitted recently (at most one hold duration ago), less the number of seats taken in the same time. `None` before
-    /// admission has opened.
+    /// Estimates how many admitted buyers are still choosing seats, for old cluster versions that do not count orders.
+    /// The estimate is the number of buyers admitted recently (at most one hold duration ago), less the number of seats
+    /// taken in the same time. `None` before admission has opened.
     fn choosing_by_stock(&self, terms: Terms, now: Timestamp) -> Option<u64> {
         let window_ms = terms.hold_ms.min(CHOOSING_MS_MAX);
         let old = self.marks.partition_point(|mark| now.since_ms(mark.at) >= window_ms);
@@ -281,7 +291,8 @@ mod tests {
         admission
     }
 
-    /// Test helper that advances the admission cursor at each time when it is due, from the time `from` until the time `end`.
+    /// Test helper that advances the admission cursor at each time when it is due, from the time `from` until the time
+    /// `end`.
     fn run(admission: &mut Admission, terms: Terms, from: u64, end: u64) {
         let mut now = Timestamp(from);
         while let Some(next) = admission.next_step(terms, now).filter(|next| next.0 <= end) {
@@ -356,9 +367,9 @@ mod tests {
         assert_eq!(admission.servable(fewer, Timestamp(640_000)), 0);
     }
 
-    /// Simulates a sale of 40 seats to 100,000 waiting people. Each admitted person chooses for about half a minute; some leave without an
-    /// order, and some return their seats. Returns the longest time for which seats were available but none was taken, and the number of
-    /// people admitted.
+    /// Simulates a sale of 40 seats to 100,000 waiting people. Each admitted person chooses for about half a minute;
+    /// some leave without an order, and some return their seats. Returns the longest time for which seats were
+    /// available but none was taken, and the number of people admitted.
     fn longest_idle_time(counts_orders: bool) -> (u64, u64) {
         const SEATS: u64 = 40;
         let mut random = 7u64;

@@ -1,7 +1,7 @@
 //! Tracking of the emails that announce the result of a ballot (a ticket lottery).
 //!
-//! The winners' emails are sent before the losers' emails. If the organizer admits more people afterwards, a person who had lost and now
-//! wins gets a second email.
+//! The winners' emails are sent before the losers' emails. If the organizer admits more people afterwards, a person who
+//! had lost and now wins gets a second email.
 
 use std::ops::Range;
 
@@ -11,10 +11,11 @@ use crate::ids::Timestamp;
 use crate::limits::JOINS_PER_COMMAND_MAX;
 use crate::outcome::Rejection;
 
-/// Records which queue positions have been emailed the result of a ticket lottery (ballot). An undeliverable email counts as sent.
+/// Records which queue positions have been emailed the result of a ticket lottery (ballot). An undeliverable email
+/// counts as sent.
 ///
-/// The positions are stored as ranges: each list has the starts and ends of its ranges in ascending order. Emails are sent in the order of
-/// the positions, so there are few ranges.
+/// The positions are stored as ranges: each list has the starts and ends of its ranges in ascending order. Emails are
+/// sent in the order of the positions, so there are few ranges.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct BallotMails {
     pub won: Vec<u32>,
@@ -22,8 +23,8 @@ pub struct BallotMails {
 }
 
 impl WaitingRoom {
-    /// The ranges of queue positions that still have to get the email with a ballot's result, in ascending order. `has_won` selects the
-    /// winners or the losers. The result is empty once the ballot's sale phase has ended.
+    /// The ranges of queue positions that still have to get the email with a ballot's result, in ascending order.
+    /// `has_won` selects the winners or the losers. The result is empty once the ballot's sale phase has ended.
     pub fn ballot_mails_due(
         &self,
         rules: &EventRules,

@@ -16,8 +16,8 @@ use crate::ids::Timestamp;
 /// Length of a signature: a compressed point of BLS12-381's group G1.
 pub const SIGNATURE_BYTES: usize = 48;
 
-/// The chain hash that identifies `quicknet`, a public randomness beacon of the drand network. It takes the place of `CHAIN` in the path
-/// `/CHAIN/public/ROUND` of drand's HTTP API.
+/// The chain hash that identifies `quicknet`, a public randomness beacon of the drand network. It takes the place of
+/// `CHAIN` in the path `/CHAIN/public/ROUND` of drand's HTTP API.
 pub const QUICKNET_CHAIN: &str = "52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971";
 
 /// Domain of the hash that is signed (RFC 9380 §3.1), as in drand's scheme `bls-unchained-g1-rfc9380`.
@@ -36,7 +36,8 @@ struct Parameters {
     name: &'static str,
     /// The beacon's public key in hexadecimal: a compressed point of G2.
     public_key: &'static str,
-    /// The time at which the randomness beacon published its first value (round 1), in milliseconds since the Unix epoch.
+    /// The time at which the randomness beacon published its first value (round 1), in milliseconds since the Unix
+    /// epoch.
     genesis_ms: u64,
     period_ms: u64,
     /// Shortest time between the closing of a roster and the value that decides its draw.
@@ -85,16 +86,16 @@ impl Beacon {
         Timestamp(genesis_ms.saturating_add(since_genesis))
     }
 
-    /// The number of the beacon round whose random value decides a draw. It is the first round that is published at least
-    /// [`Self::delay_ms`] after the roster was closed at `closed_at`.
+    /// The number of the beacon round whose random value decides a draw. It is the first round that is published at
+    /// least [`Self::delay_ms`] after the roster was closed at `closed_at`.
     pub fn deciding_round(self, closed_at: Timestamp) -> u64 {
         let after = closed_at.plus_ms(self.parameters().delay_ms);
         let since_genesis = after.0.saturating_sub(self.parameters().genesis_ms);
         since_genesis.div_ceil(self.parameters().period_ms) + 1
     }
 
-    /// Minimum time, in milliseconds, between the closing of a waiting room's roster and the publication of the beacon's random value that
-    /// decides the draw.
+    /// Minimum time, in milliseconds, between the closing of a waiting room's roster and the publication of the
+    /// beacon's random value that decides the draw.
     pub fn delay_ms(self) -> u64 {
         self.parameters().delay_ms
     }
@@ -107,8 +108,8 @@ impl Beacon {
     }
 }
 
-/// Computes the random value that the test beacon ([`Beacon::Test`]) publishes in the given round. The value is predictable, because the
-/// test beacon's secret key is 1.
+/// Computes the random value that the test beacon ([`Beacon::Test`]) publishes in the given round. The value is
+/// predictable, because the test beacon's secret key is 1.
 pub fn test_value(round: u64) -> [u8; SIGNATURE_BYTES] {
     let message = Sha256::digest(round.to_be_bytes());
     // A signature is the hash's point times the secret key, which is 1.
@@ -116,7 +117,8 @@ pub fn test_value(round: u64) -> [u8; SIGNATURE_BYTES] {
     G1Affine::from(point).to_compressed()
 }
 
-/// Derives a beacon round's random value from the round's signature, by hashing it with SHA-256. The drand beacon publishes the same value.
+/// Derives a beacon round's random value from the round's signature, by hashing it with SHA-256. The drand beacon
+/// publishes the same value.
 pub fn randomness(signature: &[u8]) -> Hash {
     Sha256::digest(signature).into()
 }
@@ -129,8 +131,8 @@ fn bytes_of_hex<const N: usize>(text: &str) -> [u8; N] {
 mod tests {
     use super::*;
 
-    /// Test data: the signature that quicknet, a public randomness beacon of drand, has published for round 123. Source:
-    /// <https://api.drand.sh/52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971/public/123>.
+    /// Test data: the signature that quicknet, a public randomness beacon of drand, has published for round 123.
+    /// Source: <https://api.drand.sh/52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971/public/123>.
     const ROUND_123: &str =
         "b75c69d0b72a5d906e854e808ba7e2accb1542ac355ae486d591aa9d43765482e26cd02df835d3546d23c4b13e0dfc92";
 

@@ -1,11 +1,12 @@
 //! Admission in a waiting room in which some buyers have not verified their email address (ADR 0132).
 //!
-//! Some minutes before their turn, these buyers are *called*: they are asked to verify the address. The cursor waits at an unverified
-//! position until the buyer's time for that has run out. It then skips the position, which does not count towards the admission rate.
-//! Buyers who verify after being skipped are *late*. They are admitted before all others, in the order of their verification.
+//! Some minutes before their turn, these buyers are *called*: they are asked to verify the address. The cursor waits at
+//! an unverified position until the buyer's time for that has run out. It then skips the position, which does not count
+//! towards the admission rate. Buyers who verify after being skipped are *late*. They are admitted before all others,
+//! in the order of their verification.
 //!
-//! The fewer buyers answer, the further ahead of the cursor buyers are called. That distance is limited, so that the cursor does not skip
-//! the whole queue while emails are not being delivered.
+//! The fewer buyers answer, the further ahead of the cursor buyers are called. That distance is limited, so that the
+//! cursor does not skip the whole queue while emails are not being delivered.
 
 use super::admission::{BUYERS_PER_SEAT, Terms};
 use crate::ids::Timestamp;
@@ -13,42 +14,48 @@ use crate::limits::CALL_GRACE_MS;
 
 /// Buyers are asked to verify their email address this many minutes before their expected admission.
 const LEAD_MINUTES: u64 = 3;
-/// Limits how many buyers are asked in advance to verify their email address: at most this many for each buyer who is to be admitted.
+/// Limits how many buyers are asked in advance to verify their email address: at most this many for each buyer who is
+/// to be admitted.
 const CALLS_PER_ADMISSION_MAX: u64 = 10;
-/// The waiting room estimates what percentage of buyers verify their email address when asked to, shortly before their admission. This is
-/// the lowest value that the estimate can take.
+/// The waiting room estimates what percentage of buyers verify their email address when asked to, shortly before their
+/// admission. This is the lowest value that the estimate can take.
 const VERIFIED_PERCENT_MIN: u64 = 5;
-/// A waiting room estimates the share of buyers who verify their email address when asked. This number of imaginary buyers, who have all
-/// verified, is added to the real counts, so that the first few answers cannot distort the estimate.
+/// A waiting room estimates the share of buyers who verify their email address when asked. This number of imaginary
+/// buyers, who have all verified, is added to the real counts, so that the first few answers cannot distort the
+/// estimate.
 const ASSUMED_ANSWERS: u64 = 20;
-/// Limits how many deadlines for verifying email addresses a waiting room has to store. The time allowed for verifying is divided into this
-/// many intervals, and all buyers who are asked within one interval share a deadline.
+/// Limits how many deadlines for verifying email addresses a waiting room has to store. The time allowed for verifying
+/// is divided into this many intervals, and all buyers who are asked within one interval share a deadline.
 const GRACE_PARTS: u64 = 18;
-/// Maximum number of queue positions with an unverified email address that the admission cursor skips each time it advances. The limit
-/// keeps each advance short.
+/// Maximum number of queue positions with an unverified email address that the admission cursor skips each time it
+/// advances. The limit keeps each advance short.
 const PASSED_PER_STEP_MAX: u64 = 16_384;
 
-/// The state of a waiting room's requests to buyers to verify their email address. It keeps its default value as long as all buyers have
-/// joined with verified addresses.
+/// The state of a waiting room's requests to buyers to verify their email address. It keeps its default value as long
+/// as all buyers have joined with verified addresses.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Calls {
-    /// Buyers at queue positions below this one are asked to verify their email address. It can exceed the length of the queue.
+    /// Buyers at queue positions below this one are asked to verify their email address. It can exceed the length of
+    /// the queue.
     pub called: u64,
-    /// Buyers at queue positions below this one have run out of time to verify their email address. The cursor skips those who have not.
+    /// Buyers at queue positions below this one have run out of time to verify their email address. The cursor skips
+    /// those who have not.
     pub overdue: u64,
-    /// The running deadlines for verifying email addresses, earliest first. Each pair is a time and the queue position that becomes the
-    /// value of `overdue` at that time.
+    /// The running deadlines for verifying email addresses, earliest first. Each pair is a time and the queue position
+    /// that becomes the value of `overdue` at that time.
     pub pending: Vec<(Timestamp, u64)>,
     /// Number of queue positions that admission has skipped because their email address was not verified in time.
     pub passed: u64,
-    /// The number of buyers who were skipped because they had not verified their email address in time, and who have verified it since.
+    /// The number of buyers who were skipped because they had not verified their email address in time, and who have
+    /// verified it since.
     pub late: u64,
     /// Number of buyers who were skipped, verified their email address afterwards, and have since been admitted.
     pub late_admitted: u64,
 }
 
 impl Calls {
-    /// Admits at most `allowed` verified buyers, asks further buyers to verify their email address, and returns the number admitted.
+    /// Admits at most `allowed` verified buyers, asks further buyers to verify their email address, and returns the
+    /// number admitted.
     pub(super) fn step(
         &mut self,
         cursor: &mut u64,
@@ -97,13 +104,14 @@ impl Calls {
         }
     }
 
-    /// Number of queue positions that the admission cursor has passed and whose buyers have verified their email address.
+    /// Number of queue positions that the admission cursor has passed and whose buyers have verified their email
+    /// address.
     fn verified(&self, cursor: u64) -> u64 {
         cursor.saturating_sub(self.passed) + self.late
     }
 
-    /// Number of queue positions ahead of the cursor whose buyers are asked to verify their email address. It grows, up to a limit, when
-    /// few buyers do so.
+    /// Number of queue positions ahead of the cursor whose buyers are asked to verify their email address. It grows, up
+    /// to a limit, when few buyers do so.
     fn lead(&self, cursor: u64, terms: Terms) -> u64 {
         let wanted = (terms.rate * LEAD_MINUTES).min(terms.available * BUYERS_PER_SEAT);
         let needed = wanted.saturating_mul(cursor + wanted) / (self.verified(cursor) + wanted).max(1);

@@ -1,10 +1,12 @@
 //! Verification of roster entries whose buyer joined with an unverified email address (P6, ADR 0132).
 //!
-//! The first entry of an address is stored under the buyer's id. After the roster has closed, each further unverified join adds an entry
-//! under an alias id. The answer to that join thus does not reveal an earlier queue position, and the new entry stays usable if an earlier
-//! entry expires. When the buyer verifies the address, one of its entries is chosen permanently.
+//! The first entry of an address is stored under the buyer's id. After the roster has closed, each further unverified
+//! join adds an entry under an alias id. The answer to that join thus does not reveal an earlier queue position, and
+//! the new entry stays usable if an earlier entry expires. When the buyer verifies the address, one of its entries is
+//! chosen permanently.
 //!
-//! Invariant: at most one entry of an address is verified. That entry is the address's first entry, or the first entry points to it.
+//! Invariant: at most one entry of an address is verified. That entry is the address's first entry, or the first entry
+//! points to it.
 
 use super::pseudonyms::pseudonym;
 use crate::digest::Digest;
@@ -14,12 +16,12 @@ use crate::ids::BuyerId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
     pub index: u64,
-    /// Set if the waiting room skipped this buyer because their email address was not verified in time, and the buyer verified it later.
-    /// The value is the number of skipped buyers who verified their address before this buyer did.
+    /// Set if the waiting room skipped this buyer because their email address was not verified in time, and the buyer
+    /// verified it later. The value is the number of skipped buyers who verified their address before this buyer did.
     pub late: Option<u32>,
-    /// Identifies the last restore or repair before this waiting room entry was made ([`Rollback::mark`](super::Rollback::mark)); 0 if
-    /// there was none. If the buyer verified their email address only after admission had skipped them, the time of that verification
-    /// counts instead.
+    /// Identifies the last restore or repair before this waiting room entry was made
+    /// ([`Rollback::mark`](super::Rollback::mark)); 0 if there was none. If the buyer verified their email address only
+    /// after admission had skipped them, the time of that verification counts instead.
     pub mark: u16,
 }
 
@@ -59,31 +61,33 @@ pub enum Standing {
     Verified,
     /// The entry's email address was verified after the admission cursor had skipped the entry; see [`Entry::late`].
     Late(u32),
-    /// The entry's email address is not verified. The value links the roster entries of one address into a list: the first entry has the
-    /// index of the newest entry, and each additional entry has the index of the next older one. 0 ends the list.
+    /// The entry's email address is not verified. The value links the roster entries of one address into a list: the
+    /// first entry has the index of the newest entry, and each additional entry has the index of the next older one. 0
+    /// ends the list.
     Unverified(u32),
-    /// This entry, the first of its email address, had expired when the buyer verified the address. The buyer uses a later entry instead,
-    /// and the value is that entry's roster index.
+    /// This entry, the first of its email address, had expired when the buyer verified the address. The buyer uses a
+    /// later entry instead, and the value is that entry's roster index.
     Moved(u32),
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Claim {
-    /// The id of the request that joined with an unverified email address and created this entry. It lets the waiting room recognize a
-    /// repeated request. 0 if the buyer joined with a verified address.
+    /// The id of the request that joined with an unverified email address and created this entry. It lets the waiting
+    /// room recognize a repeated request. 0 if the buyer joined with a verified address.
     pub attempt: u32,
     pub standing: Standing,
 }
 
-/// Derives the id under which the roster stores an additional entry of `buyer`, who has joined again with an unverified email address.
-/// `attempt` is the id of that join request. The buyer's first entry is stored under the buyer's own id.
+/// Derives the id under which the roster stores an additional entry of `buyer`, who has joined again with an unverified
+/// email address. `attempt` is the id of that join request. The buyer's first entry is stored under the buyer's own id.
 pub(super) fn alias(buyer: BuyerId, attempt: u32) -> BuyerId {
     let mut key = [0; 32];
     key[..4].copy_from_slice(&attempt.to_be_bytes());
     BuyerId(pseudonym(&key, buyer))
 }
 
-/// The email verification state of each roster entry, by index, up to the last entry that was ever unverified. Later entries are verified.
+/// The email verification state of each roster entry, by index, up to the last entry that was ever unverified. Later
+/// entries are verified.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Claims {
     all: Vec<Claim>,
@@ -114,8 +118,8 @@ impl Claims {
         self.set(index, Claim { attempt, standing });
     }
 
-    /// Returns the roster entry with this index, or `None` if the entry's email address is not verified. The result's `mark`, which
-    /// identifies the last restore or repair before the entry, is 0. The caller has to set it.
+    /// Returns the roster entry with this index, or `None` if the entry's email address is not verified. The result's
+    /// `mark`, which identifies the last restore or repair before the entry, is 0. The caller has to set it.
     pub(super) fn verified(&self, index: u64) -> Option<Entry> {
         let late = match self.get(index).standing {
             Standing::Verified => None,
@@ -125,8 +129,8 @@ impl Claims {
         Some(Entry { index, late, mark: 0 })
     }
 
-    /// The verified roster entry of an email address, which can have several entries; `None` if the address is not verified. `first` is the
-    /// roster index of the address's first entry.
+    /// The verified roster entry of an email address, which can have several entries; `None` if the address is not
+    /// verified. `first` is the roster index of the address's first entry.
     pub(super) fn chosen(&self, first: u64) -> Option<Entry> {
         match self.get(first).standing {
             Standing::Moved(to) => self.verified(to.into()),
@@ -134,8 +138,9 @@ impl Claims {
         }
     }
 
-    /// Lists the roster indexes of a buyer's additional entries in the waiting room, newest first. A buyer gets an additional entry by
-    /// joining again with an unverified email address. `first` is the index of the buyer's first entry.
+    /// Lists the roster indexes of a buyer's additional entries in the waiting room, newest first. A buyer gets an
+    /// additional entry by joining again with an unverified email address. `first` is the index of the buyer's first
+    /// entry.
     pub(super) fn further(&self, first: u64) -> impl Iterator<Item = u64> + '_ {
         let linked = |index| match self.get(index).standing {
             Standing::Unverified(linked) if linked > 0 => Some(u64::from(linked)),
@@ -146,8 +151,9 @@ impl Claims {
         })
     }
 
-    /// Adds the email verification states of the roster to the hash of the replica's state. Nothing is added if no roster entry was ever
-    /// unverified, so that the hash equals that of earlier releases, which do not have these states.
+    /// Adds the email verification states of the roster to the hash of the replica's state. Nothing is added if no
+    /// roster entry was ever unverified, so that the hash equals that of earlier releases, which do not have these
+    /// states.
     pub(super) fn digest(&self, digest: &mut Digest) {
         if !self.all.is_empty() {
             digest.put_table("claims", self.all.len());
@@ -160,8 +166,8 @@ impl Claims {
     }
 }
 
-/// The contribution of one roster entry's email verification state to the checksum of all such states; 0 for an entry that was verified
-/// from the start.
+/// The contribution of one roster entry's email verification state to the checksum of all such states; 0 for an entry
+/// that was verified from the start.
 fn checksum(index: u64, claim: Claim) -> u64 {
     if claim == Claim::default() {
         return 0;

@@ -6,9 +6,9 @@
 //!
 //! `format` is "usher draw 3", or "usher draw 2" for an event without groups.
 //!
-//! `root` commits to the `N` people of the roster, which is closed and published when the sale opens. `signature` is the
-//! value of a public beacon that is published at least 30 s later (`beacon.rs`), so nobody can choose the roster to suit
-//! it. The seed has no other input that could be chosen.
+//! `root` commits to the `N` people of the roster, which is closed and published when the sale opens. `signature` is
+//! the value of a public beacon that is published at least 30 s later (`beacon.rs`), so nobody can choose the roster to
+//! suit it. The seed has no other input that could be chosen.
 //!
 //! Events created below cluster version 3 draw with a secret of the operator instead ([`secret_seed`]). An operator who
 //! reads it from the log can try out, with each person they add, which position a friend would get.
@@ -34,8 +34,8 @@ const ROUNDS: usize = 12;
 const M1: u64 = 0x9e37_79b9_7f4a_7c15;
 const M2: u64 = 0xbf58_476d_1ce4_e5b9;
 
-/// Returns the SHA-256 hash of the operator's secret from which queue positions are drawn. The hash is published when the event is created,
-/// so that the operator cannot change the secret unnoticed.
+/// Returns the SHA-256 hash of the operator's secret from which queue positions are drawn. The hash is published when
+/// the event is created, so that the operator cannot change the secret unnoticed.
 pub fn commitment(secret: &[u8; 32]) -> Hash {
     Sha256::digest(secret).into()
 }
@@ -45,8 +45,8 @@ pub const fn format(has_groups: bool) -> &'static str {
     if has_groups { "usher draw 3" } else { "usher draw 2" }
 }
 
-/// The seed of a public draw: a hash of the roster's root, its size and the beacon's `signature`, which is empty if fewer than
-/// two people take part.
+/// The seed of a public draw: a hash of the roster's root, its size and the beacon's `signature`, which is empty if
+/// fewer than two people take part.
 pub fn seed(has_groups: bool, root: &Hash, people: u64, signature: &[u8]) -> Hash {
     let mut hasher = Sha256::new();
     hasher.update(format(has_groups));
@@ -56,8 +56,8 @@ pub fn seed(has_groups: bool, root: &Hash, people: u64, signature: &[u8]) -> Has
     hasher.finalize().into()
 }
 
-/// Computes the seed of a waiting room's draw from the operator's secret, the roster's hash and size, and a public value. See
-/// [`DrawRules::Secret`](crate::events::DrawRules::Secret).
+/// Computes the seed of a waiting room's draw from the operator's secret, the roster's hash and size, and a public
+/// value. See [`DrawRules::Secret`](crate::events::DrawRules::Secret).
 pub fn secret_seed(secret: &[u8; 32], root: &Hash, people: u64, public_value: &[u8]) -> Hash {
     let mut hasher = Sha256::new();
     hasher.update(b"usher draw 1");
@@ -114,10 +114,11 @@ impl Permutation {
         self.walk(position, |x| self.decrypt(x))
     }
 
-    /// Maps the number `from` to another number below `people`, the size of the draw; `None` if `from` is not below `people`.
+    /// Maps the number `from` to another number below `people`, the size of the draw; `None` if `from` is not below
+    /// `people`.
     ///
-    /// `step` permutes a larger range of numbers, so it is applied repeatedly until the result is below `people` (cycle walking). The loop
-    /// always ends, because a repeated permutation eventually returns to `from`.
+    /// `step` permutes a larger range of numbers, so it is applied repeatedly until the result is below `people` (cycle
+    /// walking). The loop always ends, because a repeated permutation eventually returns to `from`.
     fn walk(&self, from: u64, step: impl Fn(u64) -> u64) -> Option<u64> {
         if from >= self.people {
             return None;
@@ -182,9 +183,10 @@ mod tests {
         assert_eq!(Permutation::new(&seed_of(0), 0).position(0), None);
     }
 
-    /// Goal: the draw is fair, so each roster index gets each queue position equally often. Method: a chi-square test of how often each
-    /// pair of index and position occurs over many seeds. The rosters are small, because a bias of the permutation shows best there. The
-    /// test fails if the statistic is more than about five standard deviations above its expected value.
+    /// Goal: the draw is fair, so each roster index gets each queue position equally often. Method: a chi-square test
+    /// of how often each pair of index and position occurs over many seeds. The rosters are small, because a bias of
+    /// the permutation shows best there. The test fails if the statistic is more than about five standard deviations
+    /// above its expected value.
     #[test]
     fn every_index_gets_every_position_equally_often() {
         for people in [2u64, 3, 5, 7, 8, 13, 16, 33] {
@@ -205,8 +207,8 @@ mod tests {
         }
     }
 
-    /// Checks that the draw separates buyers who joined one after the other. Their mean distance in the queue must be that of two random
-    /// positions, which is a third of the queue's length.
+    /// Checks that the draw separates buyers who joined one after the other. Their mean distance in the queue must be
+    /// that of two random positions, which is a third of the queue's length.
     #[test]
     fn buyers_who_joined_together_are_separated() {
         let people = 100_000;

@@ -81,8 +81,8 @@ impl WaitingRoom {
 
     /// Adds or removes an exemption.
     ///
-    /// The exemptions are an input of the seed. They are therefore fixed as soon as the draw's round is: at the closing, at the end of a
-    /// ballot's registration, and while a lost draw can be repeated.
+    /// The exemptions are an input of the seed. They are therefore fixed as soon as the draw's round is: at the
+    /// closing, at the end of a ballot's registration, and while a lost draw can be repeated.
     pub(crate) fn exempt(
         &mut self,
         rules: &EventRules,

@@ -1,9 +1,11 @@
 //! Groups of a roster: the entries whose email addresses have the same private domain (ADR 0156).
 //!
-//! Addresses at one's own domain cost nothing, so a group keeps only [`kept_max`] of its entries in the ordinary order of the draw
-//! (`order.rs`). The API server decides which domains form groups, and the ledger knows a group only by its tag.
+//! Addresses at one's own domain cost nothing, so a group keeps only [`kept_max`] of its entries in the ordinary order
+//! of the draw (`order.rs`). The API server decides which domains form groups, and the ledger knows a group only by its
+//! tag.
 //!
-//! Invariant: a group's size counts the entries that take part in the draw. Neither it nor the exemptions change while the roster is closed.
+//! Invariant: a group's size counts the entries that take part in the draw. Neither it nor the exemptions change while
+//! the roster is closed.
 
 use std::cmp::Reverse;
 
@@ -17,7 +19,8 @@ use crate::outcome::Rejection;
 use crate::slot_index::SlotIndex;
 use crate::table::hash_of;
 
-/// The number of entries that a group of `entries` may keep in the ordinary order: the square root, rounded up, and at least six.
+/// The number of entries that a group of `entries` may keep in the ordinary order: the square root, rounded up, and at
+/// least six.
 pub fn kept_max(entries: u64) -> u64 {
     let root = entries.isqrt();
     (root + u64::from(root * root < entries)).max(kept_min())
@@ -66,7 +69,8 @@ impl GroupStatus {
     }
 }
 
-/// The hash of a draw's inputs beside the Merkle tree. `exempt` is in ascending order, and so are the roster indexes `unverified`.
+/// The hash of a draw's inputs beside the Merkle tree. `exempt` is in ascending order, and so are the roster indexes
+/// `unverified`.
 pub fn terms_hash(exempt: &[GroupTag], unverified: &[u32]) -> Hash {
     let mut hash = Sha256::new().chain_update((exempt.len() as u64).to_be_bytes());
     for tag in exempt {
@@ -107,12 +111,14 @@ pub(super) struct Groups {
     members: Vec<Member>,
     /// Sorted by tag.
     pub(super) exemptions: Vec<Exemption>,
-    /// The roster indexes of the entries of limited groups that were unverified when the roster was closed, in ascending order.
+    /// The roster indexes of the entries of limited groups that were unverified when the roster was closed, in
+    /// ascending order.
     pub(super) unverified: Vec<u32>,
 }
 
 impl Groups {
-    /// Records the group of the roster's newest entry. `is_counted` is `false` for an entry that comes too late for the draw.
+    /// Records the group of the roster's newest entry. `is_counted` is `false` for an entry that comes too late for the
+    /// draw.
     pub(super) fn add(&mut self, index: u32, tag: GroupTag, is_counted: bool) {
         if tag == GroupTag::NONE {
             return;

@@ -1,4 +1,5 @@
-//! Joining a waiting room: with a verified email address, with a single-use access code, or with an unverified email address.
+//! Joining a waiting room: with a verified email address, with a single-use access code, or with an unverified email
+//! address.
 
 use probes::planted;
 
@@ -45,11 +46,11 @@ struct Joiner {
 }
 
 impl WaitingRoom {
-    /// Adds buyers with verified email addresses to the waiting room, and returns the [numbers](Entry::to_number) of their entries. A
-    /// rejection adds no buyer. `mailboxes` has the order of `buyers`, and can be shorter.
+    /// Adds buyers with verified email addresses to the waiting room, and returns the [numbers](Entry::to_number) of
+    /// their entries. A rejection adds no buyer. `mailboxes` has the order of `buyers`, and can be shorter.
     ///
-    /// A buyer who already has a verified entry keeps it, even if the waiting room is closed. A buyer who has only unverified entries gets
-    /// the earliest one that has not expired.
+    /// A buyer who already has a verified entry keeps it, even if the waiting room is closed. A buyer who has only
+    /// unverified entries gets the earliest one that has not expired.
     pub fn join(
         &mut self,
         rules: &EventRules,
@@ -72,7 +73,8 @@ impl WaitingRoom {
         Ok(joiners.into_iter().map(join).collect())
     }
 
-    /// Adds buyers like [`Self::join`], and binds a single-use code to each. A buyer who has joined before spends no further code.
+    /// Adds buyers like [`Self::join`], and binds a single-use code to each. A buyer who has joined before spends no
+    /// further code.
     pub fn join_with_codes(
         &mut self,
         rules: &EventRules,
@@ -99,11 +101,11 @@ impl WaitingRoom {
         Ok(joiners.into_iter().zip(joins).map(join).collect())
     }
 
-    /// Adds buyers with unverified email addresses to the waiting room, and returns the numbers of their entries. A rejection adds no
-    /// buyer.
+    /// Adds buyers with unverified email addresses to the waiting room, and returns the numbers of their entries. A
+    /// rejection adds no buyer.
     ///
-    /// Until the roster closes for the draw, a mailbox that joins again keeps its entry. Afterwards each new join gets an additional
-    /// entry. A repeated request, which has the attempt id of an earlier join, gets that join's entry.
+    /// Until the roster closes for the draw, a mailbox that joins again keeps its entry. Afterwards each new join gets
+    /// an additional entry. A repeated request, which has the attempt id of an earlier join, gets that join's entry.
     pub fn join_unverified(
         &mut self,
         rules: &EventRules,
@@ -163,7 +165,8 @@ impl WaitingRoom {
         })
     }
 
-    /// Whether a group takes no further unverified entry. Anyone can invent such entries, so they must not make a group exceed its limit.
+    /// Whether a group takes no further unverified entry. Anyone can invent such entries, so they must not make a group
+    /// exceed its limit.
     fn is_full(&self, group: GroupTag) -> bool {
         let group = self.group(group);
         self.people_in_draw().is_none() && !group.is_exempt && group.entries >= kept_min()
@@ -234,8 +237,9 @@ impl WaitingRoom {
         self.entry(index, late)
     }
 
-    /// The roster index of the entry that a buyer would get by verifying their email address now: the earliest of the address's entries
-    /// that has not expired. An entry expires some time after admission has skipped it. `first` is the index of the address's first entry.
+    /// The roster index of the entry that a buyer would get by verifying their email address now: the earliest of the
+    /// address's entries that has not expired. An entry expires some time after admission has skipped it. `first` is
+    /// the index of the address's first entry.
     fn best(&self, first: u64, now: Timestamp) -> Option<u64> {
         let lapse_ms = probes::limit(LATE_VERIFICATION_MS, 10_000);
         let is_open = |index: &u64| {
@@ -253,8 +257,8 @@ impl WaitingRoom {
         self.reached(self.position(index)?, now)
     }
 
-    /// Finds the roster entry to reuse when a buyer with an unverified email address joins the waiting room again. Returns `None` if the
-    /// buyer needs a new entry.
+    /// Finds the roster entry to reuse when a buyer with an unverified email address joins the waiting room again.
+    /// Returns `None` if the buyer needs a new entry.
     fn known(&self, buyer: BuyerId, attempt: u32) -> Option<u64> {
         let first = self.roster.index_of(buyer)?;
         if self.people_in_draw().is_none() || self.claims.get(first).attempt == attempt {

@@ -12,12 +12,12 @@ use super::pseudonyms::GroupTag;
 pub type Hash = [u8; 32];
 
 const STORED_LEVEL: usize = 6;
-/// Smallest number of leaves for which the Merkle tree stores the root hash of a complete subtree. The hashes of smaller subtrees are
-/// computed again for each proof.
+/// Smallest number of leaves for which the Merkle tree stores the root hash of a complete subtree. The hashes of
+/// smaller subtrees are computed again for each proof.
 pub const STORED_LEAVES: u64 = 1 << STORED_LEVEL;
 
-/// Computes the hash of the Merkle tree's leaf for one person in the roster. `entry` is the person's pseudonym or id. `group` is `None` in
-/// a roster without groups.
+/// Computes the hash of the Merkle tree's leaf for one person in the roster. `entry` is the person's pseudonym or id.
+/// `group` is `None` in a roster without groups.
 pub fn leaf(entry: u128, group: Option<GroupTag>) -> Hash {
     let mut bytes = [0; 33];
     bytes[1..17].copy_from_slice(&entry.to_be_bytes());
@@ -35,11 +35,11 @@ fn node(left: &Hash, right: &Hash) -> Hash {
 #[derive(Clone, Debug, Default)]
 pub struct Merkle {
     count: u64,
-    /// For each level of the Merkle tree, the root hash of the latest complete subtree that was a left child. The hash at level `n` is
-    /// still waiting for its right sibling while bit `n` of `count` is set.
+    /// For each level of the Merkle tree, the root hash of the latest complete subtree that was a left child. The hash
+    /// at level `n` is still waiting for its right sibling while bit `n` of `count` is set.
     waiting: Vec<Hash>,
-    /// The root hashes of the Merkle tree's complete subtrees, with one list per level of the tree. Levels below `STORED_LEVEL` are not
-    /// stored.
+    /// The root hashes of the Merkle tree's complete subtrees, with one list per level of the tree. Levels below
+    /// `STORED_LEVEL` are not stored.
     stored: Vec<Vec<Hash>>,
 }
 
@@ -121,19 +121,20 @@ impl Merkle {
     }
 }
 
-/// The number of leaves in the left subtree of a Merkle tree with `size` leaves. This is the largest power of two that is less than `size`.
-/// `size` must be at least 2.
+/// The number of leaves in the left subtree of a Merkle tree with `size` leaves. This is the largest power of two that
+/// is less than `size`. `size` must be at least 2.
 fn left_size(size: u64) -> u64 {
     size.next_power_of_two() / 2
 }
 
-/// Verifies a Merkle inclusion proof (RFC 9162 §2.1.3.2). Returns whether `path` proves that `leaf` is at position `index` in the tree that
-/// has `count` leaves and the root hash `root`.
+/// Verifies a Merkle inclusion proof (RFC 9162 §2.1.3.2). Returns whether `path` proves that `leaf` is at position
+/// `index` in the tree that has `count` leaves and the root hash `root`.
 pub fn verify(leaf: Hash, index: u64, count: u64, path: &[Hash], root: &Hash) -> bool {
     root_of(leaf, index, count, path) == Some(*root)
 }
 
-/// The root of the tree of `count` leaves in which `path` leads up from `leaf` at position `index`; `None` if no such tree has that path.
+/// The root of the tree of `count` leaves in which `path` leads up from `leaf` at position `index`; `None` if no such
+/// tree has that path.
 pub fn root_of(leaf: Hash, index: u64, count: u64, path: &[Hash]) -> Option<Hash> {
     if index >= count {
         return None;

@@ -1,8 +1,8 @@
 //! The waiting room of an event, in the one shard that keeps it (P6).
 //!
 //! Before the sale opens, buyers join in any order. At the opening the roster is closed. A public random value that
-//! appears later decides the draw, which assigns queue positions to everyone in the roster. Buyers who join later follow
-//! in order of arrival. An admission cursor then moves over the positions.
+//! appears later decides the draw, which assigns queue positions to everyone in the roster. Buyers who join later
+//! follow in order of arrival. An admission cursor then moves over the positions.
 //!
 //! | file | content |
 //! |---|---|

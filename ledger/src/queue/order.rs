@@ -1,7 +1,8 @@
-//! The order of the queue after a draw: the permutation, with the surplus entries of large groups moved to its end (ADR 0156).
+//! The order of the queue after a draw: the permutation, with the surplus entries of large groups moved to its end (ADR
+//! 0156).
 //!
-//! A group keeps its entries with the lowest `SHA-256(seed || pseudonym)`, verified ones first. That choice does not depend on the drawn
-//! positions: if a group kept its best ones, its further entries would still improve its chances.
+//! A group keeps its entries with the lowest `SHA-256(seed || pseudonym)`, verified ones first. That choice does not
+//! depend on the drawn positions: if a group kept its best ones, its further entries would still improve its chances.
 
 use std::collections::{BTreeMap, BinaryHeap};
 use std::sync::Arc;
@@ -87,7 +88,8 @@ impl QueueOrder {
         }
     }
 
-    /// The bitmap of the permutation's positions whose entries are moved. With the seed, it gives all positions without the roster.
+    /// The bitmap of the permutation's positions whose entries are moved. With the seed, it gives all positions without
+    /// the roster.
     pub(super) fn moved(&self) -> Vec<u64> {
         self.blocks.iter().map(|block| block.moved).collect()
     }
@@ -121,7 +123,8 @@ impl QueueOrder {
         self.permutation.index(drawn)
     }
 
-    /// The position of the set bit with the number `n`, from 0. `bits` returns the number of set bits before a block, and those in it.
+    /// The position of the set bit with the number `n`, from 0. `bits` returns the number of set bits before a block,
+    /// and those in it.
     fn nth(&self, n: u64, bits: impl Fn(&Block) -> (u32, u64)) -> Option<u64> {
         let begun = self.blocks.partition_point(|it| u64::from(bits(it).0) <= n);
         let at = begun.checked_sub(1)?;

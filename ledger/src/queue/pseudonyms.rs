@@ -12,15 +12,16 @@ impl GroupTag {
     /// The tag of entries without a group.
     pub const NONE: Self = Self(0);
 
-    /// `key` is the event's secret, so a domain has another tag at each event. `domain` is the keyed hash of the group's domain.
+    /// `key` is the event's secret, so a domain has another tag at each event. `domain` is the keyed hash of the
+    /// group's domain.
     pub fn new(key: &[u8; 32], domain: u128) -> Self {
         Self(keyed_id(b"usher group 1", key, domain).max(1))
     }
 }
 
 /// The pseudonym of a person in the published roster of an event. `key` is the event's secret
-/// ([`DrawRules::Public`](crate::events::DrawRules::Public)), so a person has another pseudonym at each event, and others cannot
-/// compute it.
+/// ([`DrawRules::Public`](crate::events::DrawRules::Public)), so a person has another pseudonym at each event, and
+/// others cannot compute it.
 pub fn pseudonym(key: &[u8; 32], buyer: BuyerId) -> u128 {
     keyed_id(b"usher pseudonym 1", key, buyer.0)
 }

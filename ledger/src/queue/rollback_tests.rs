@@ -39,8 +39,8 @@ fn with_ten_people(plan: &EventPlan) -> WaitingRoom {
     room
 }
 
-/// Simulates a restore from a backup. Returns a copy of the waiting room `backup` that has recorded the rollback `mark` and has then been
-/// advanced to the time `now`.
+/// Simulates a restore from a backup. Returns a copy of the waiting room `backup` that has recorded the rollback `mark`
+/// and has then been advanced to the time `now`.
 fn restored(backup: &WaitingRoom, rules: &EventRules, mark: u16, now: Timestamp) -> WaitingRoom {
     let mut room = backup.clone();
     room.roll_back(mark);
@@ -49,8 +49,8 @@ fn restored(backup: &WaitingRoom, rules: &EventRules, mark: u16, now: Timestamp)
     room
 }
 
-/// Closes the roster of a ballot 20 ms after the end of its registration, and makes the draw. Returns the draw's public inputs: the
-/// roster's Merkle root and the round of the randomness beacon.
+/// Closes the roster of a ballot 20 ms after the end of its registration, and makes the draw. Returns the draw's public
+/// inputs: the roster's Merkle root and the round of the randomness beacon.
 fn close_and_draw(room: &mut WaitingRoom, rules: &EventRules) -> PublishedDraw {
     room.step(rules, NEWEST, CLOSES.plus_ms(20));
     let ClosedRoster { root, round, .. } = *room.closed_roster().expect("closed");

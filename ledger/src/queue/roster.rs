@@ -23,8 +23,8 @@ pub struct Mailbox {
 
 #[derive(Clone, Debug)]
 pub(super) struct Roster {
-    /// The key that turns buyers' ids into pseudonyms for the roster's Merkle tree. `None` if the draw uses an operator's secret; the tree
-    /// then contains the ids.
+    /// The key that turns buyers' ids into pseudonyms for the roster's Merkle tree. `None` if the draw uses an
+    /// operator's secret; the tree then contains the ids.
     pseudonym_key: Option<[u8; 32]>,
     /// Whether the leaves of the tree have group tags.
     pub(super) has_groups: bool,
@@ -33,7 +33,8 @@ pub(super) struct Roster {
     index: SlotIndex,
     merkle: Merkle,
     pub(super) groups: Groups,
-    /// The account that has verified an entry, by index, if its address has a +tag. Any other account has the id of its mailbox.
+    /// The account that has verified an entry, by index, if its address has a +tag. Any other account has the id of its
+    /// mailbox.
     accounts: BTreeMap<u32, BuyerId>,
     /// The inverse of `accounts`.
     account_indexes: BTreeMap<BuyerId, u32>,
@@ -69,7 +70,8 @@ impl Roster {
         self.index.find(hash_of(&mailbox), is_match).map(u64::from)
     }
 
-    /// The index of the first entry of an account's mailbox; `None` if it has not joined, or if another account has verified it.
+    /// The index of the first entry of an account's mailbox; `None` if it has not joined, or if another account has
+    /// verified it.
     pub(super) fn index_of_account(&self, account: BuyerId) -> Option<u64> {
         let tagged = self.account_indexes.get(&account).copied().map(u64::from);
         let is_own = |index: &u64| self.tagged_account(*index).is_none();
@@ -89,7 +91,8 @@ impl Roster {
         }
     }
 
-    /// Adds a mailbox to the roster unless it is already in it, and returns its index. `is_in_draw` is `false` after the closing.
+    /// Adds a mailbox to the roster unless it is already in it, and returns its index. `is_in_draw` is `false` after
+    /// the closing.
     pub(super) fn join(&mut self, mailbox: BuyerId, group: GroupTag, is_in_draw: bool) -> u64 {
         if let Some(index) = self.index_of(mailbox) {
             return index;

@@ -21,14 +21,15 @@ use crate::events::EventPlan;
 use crate::ids::*;
 use crate::seats::Stock;
 
-/// The state of a waiting room as a snapshot stores it. The roster (the list of the people in the room) is not included.
+/// The state of a waiting room as a snapshot stores it. The roster (the list of the people in the room) is not
+/// included.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SavedWaitingRoom {
     pub event: EventId,
     /// The result of the draw; `None` before it.
     pub draw: Option<SavedDraw>,
-    /// The state of the roster at the time when it was closed for the draw. `None` before the sale opens. Also `None` if the draw is seeded
-    /// with the operator's secret instead of a public random value.
+    /// The state of the roster at the time when it was closed for the draw. `None` before the sale opens. Also `None`
+    /// if the draw is seeded with the operator's secret instead of a public random value.
     pub closed: Option<ClosedRoster>,
     /// The admission cursor: buyers with a queue position below this number have been admitted.
     pub cursor: u64,
@@ -44,8 +45,8 @@ pub struct SavedWaitingRoom {
     pub ballot_mails: BallotMails,
     /// The restores and repairs that have affected the roster, oldest first.
     pub rollbacks: Vec<Rollback>,
-    /// Whether the waiting room may have closed its roster and made its draw in log entries that a restore or repair has lost. If set, the
-    /// waiting room checks at its next update whether a draw was lost.
+    /// Whether the waiting room may have closed its roster and made its draw in log entries that a restore or repair
+    /// has lost. If set, the waiting room checks at its next update whether a draw was lost.
     pub is_closing_in_doubt: bool,
     pub lost_draw: Option<LostDraw>,
     /// Sorted by tag.
@@ -54,8 +55,8 @@ pub struct SavedWaitingRoom {
     pub clock: TurnClock,
 }
 
-/// Hashes a saved waiting room for the state digest while an archived event is being restored. The fields about rollbacks are hashed only
-/// if there was a rollback, so that replicas of earlier releases compute the same digest.
+/// Hashes a saved waiting room for the state digest while an archived event is being restored. The fields about
+/// rollbacks are hashed only if there was a rollback, so that replicas of earlier releases compute the same digest.
 impl std::hash::Hash for SavedWaitingRoom {
     fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
         let Self {
@@ -105,14 +106,15 @@ pub struct SavedDraw {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RosterPart {
     pub event: EventId,
-    /// The roster index of the first buyer in this snapshot part, which contains a consecutive range of a waiting room's roster.
+    /// The roster index of the first buyer in this snapshot part, which contains a consecutive range of a waiting
+    /// room's roster.
     pub first: u64,
     pub buyers: Vec<BuyerId>,
-    /// The email verification states of the buyers in `buyers`, in the same order. This list can be shorter than `buyers`; the remaining
-    /// buyers are verified.
+    /// The email verification states of the buyers in `buyers`, in the same order. This list can be shorter than
+    /// `buyers`; the remaining buyers are verified.
     pub claims: Vec<Claim>,
-    /// The single-use code with which each buyer in `buyers` has joined, in the same order; 0 for a buyer without a code. This list can be
-    /// shorter than `buyers`.
+    /// The single-use code with which each buyer in `buyers` has joined, in the same order; 0 for a buyer without a
+    /// code. This list can be shorter than `buyers`.
     pub codes: Vec<u64>,
     /// The entries in `buyers` that have a group or an account with a +tag, in ascending order.
     pub details: Vec<EntryDetails>,
@@ -145,8 +147,9 @@ impl WaitingRoom {
         }
     }
 
-    /// Serializes the waiting room's state for a read-only copy of the waiting room. The history of the admission cursor is included only
-    /// from index `first` on. Read-only copies need neither the delivery state of ballot emails nor the exemptions.
+    /// Serializes the waiting room's state for a read-only copy of the waiting room. The history of the admission
+    /// cursor is included only from index `first` on. Read-only copies need neither the delivery state of ballot emails
+    /// nor the exemptions.
     pub(super) fn save_from_mark(&self, first: usize) -> SavedWaitingRoom {
         SavedWaitingRoom {
             event: self.event,
@@ -173,7 +176,8 @@ impl WaitingRoom {
         }
     }
 
-    /// Rebuilds a waiting room from a snapshot, with an empty roster. Call [`WaitingRoom::restore_people`] next to fill the roster.
+    /// Rebuilds a waiting room from a snapshot, with an empty roster. Call [`WaitingRoom::restore_people`] next to fill
+    /// the roster.
     pub fn restore(plan: &EventPlan, saved: SavedWaitingRoom) -> Self {
         let mut room = Self::new(plan);
         room.draw = saved.draw.map(|draw| Draw {

@@ -150,8 +150,9 @@ fn only_the_beacons_value_of_the_assigned_round_draws_and_not_before_its_time() 
     assert_eq!(room.draw().expect("drawn").seed, seed, "a repetition");
 }
 
-/// Tests of an attack on the draw. An operator, or a person who reads the log, wants a friend to get an early queue position. The attacker
-/// joins last, and picks from many accounts the one that is expected to give the friend the best position.
+/// Tests of an attack on the draw. An operator, or a person who reads the log, wants a friend to get an early queue
+/// position. The attacker joins last, and picks from many accounts the one that is expected to give the friend the best
+/// position.
 mod trying_out_the_last_joiner {
     use super::*;
 
@@ -161,11 +162,12 @@ mod trying_out_the_last_joiner {
     const FRIEND: u64 = 0;
     const DRAWS: u64 = 200;
 
-    /// Simulates an attempt to manipulate the draw, and returns the queue position that the attacker's friend actually gets.
+    /// Simulates an attempt to manipulate the draw, and returns the queue position that the attacker's friend actually
+    /// gets.
     ///
-    /// The attacker has many accounts and is the last to join. For each account, the attacker predicts the draw, and then joins with the
-    /// account that gives the friend the best predicted position. `known` computes the predicted seed from the roster's Merkle root and
-    /// size.
+    /// The attacker has many accounts and is the last to join. For each account, the attacker predicts the draw, and
+    /// then joins with the account that gives the friend the best predicted position. `known` computes the predicted
+    /// seed from the roster's Merkle root and size.
     fn attack(plan: &EventPlan, opens_at: Timestamp, known: impl Fn(&merkle::Hash, u64) -> merkle::Hash) -> u64 {
         let mut room = WaitingRoom::new(plan);
         let from = u128::from(opens_at.0) * 1_000;
@@ -192,7 +194,8 @@ mod trying_out_the_last_joiner {
         room.position(FRIEND).expect("the draw has taken place")
     }
 
-    /// Repeats an attack on the draw `DRAWS` times, and counts how often the attacker's friend gets one of the first ten queue positions.
+    /// Repeats an attack on the draw `DRAWS` times, and counts how often the attacker's friend gets one of the first
+    /// ten queue positions.
     fn successes(draw: impl Fn(Timestamp) -> u64) -> usize {
         let draws = (0..DRAWS).map(|number| Timestamp(OPENS.0 + number * 10_000));
         draws.filter(|opens_at| draw(*opens_at) < 10).count()
@@ -214,9 +217,9 @@ mod trying_out_the_last_joiner {
         assert!(friend_is_first > 190, "{friend_is_first} of {DRAWS}");
     }
 
-    /// An attacker tries to improve a friend's queue position, and predicts the draw from the newest beacon value that is public when the
-    /// sale opens. The friend must not do better than by chance: in the first tenth of the queue in about 20 of 200 draws, with a standard
-    /// deviation of 4.2.
+    /// An attacker tries to improve a friend's queue position, and predicts the draw from the newest beacon value that
+    /// is public when the sale opens. The friend must not do better than by chance: in the first tenth of the queue in
+    /// about 20 of 200 draws, with a standard deviation of 4.2.
     #[test]
     fn gains_nothing_if_a_later_value_of_the_beacon_decides() {
         let plan = plan(5_000);
@@ -228,8 +231,9 @@ mod trying_out_the_last_joiner {
     }
 }
 
-/// Goal: the positions over 1,000 draws are uniform. Method: a chi-square test of how often each person gets each tenth of
-/// the queue, and a serial test of the positions of neighbours in the roster. The bounds are five standard deviations.
+/// Goal: the positions over 1,000 draws are uniform. Method: a chi-square test of how often each person gets each tenth
+/// of the queue, and a serial test of the positions of neighbours in the roster. The bounds are five standard
+/// deviations.
 #[test]
 fn the_positions_of_a_thousand_draws_are_uniform() {
     const DRAWS: u64 = 1_000;

@@ -1,7 +1,7 @@
 //! The clock of a waiting room's turns, which stands still while the sale is paused (ADR 0157).
 //!
-//! Admission stores all its times as readings of this clock. One pause therefore postpones every turn, call and lapse by its length, and
-//! changes no stored time. A deadline that had passed before the pause stays in the past.
+//! Admission stores all its times as readings of this clock. One pause therefore postpones every turn, call and lapse
+//! by its length, and changes no stored time. A deadline that had passed before the pause stays in the past.
 
 use crate::clock::Rewind;
 use crate::ids::Timestamp;
@@ -32,7 +32,8 @@ impl TurnClock {
         Timestamp(now.0.saturating_sub(self.behind_ms(now)))
     }
 
-    /// The ledger's time from which a deadline that began at `reading` counts, if there is no further pause after `now`.
+    /// The ledger's time from which a deadline that began at `reading` counts, if there is no further pause after
+    /// `now`.
     pub(super) fn to_ledger_time(self, reading: Timestamp, now: Timestamp) -> Timestamp {
         reading.plus_ms(self.behind_ms(now))
     }
@@ -42,8 +43,8 @@ impl TurnClock {
         (self.paused_ms, self.pause) = (self.behind_ms(now), pause);
     }
 
-    /// Follows a reset of the ledger's clock. A pause in the time that was taken back must not renew old turns, so the reading does not
-    /// fall below `earliest`.
+    /// Follows a reset of the ledger's clock. A pause in the time that was taken back must not renew old turns, so the
+    /// reading does not fall below `earliest`.
     pub(super) fn rewind(&mut self, rewind: Rewind, earliest: Timestamp) {
         if let Some(pause) = &mut self.pause {
             pause.rewind(rewind);

@@ -19,8 +19,8 @@ struct Sale {
 }
 
 impl Sale {
-    /// Creates a waiting room that `buyers` have joined with unverified email addresses, and makes its draw. It admits 600 buyers per
-    /// minute.
+    /// Creates a waiting room that `buyers` have joined with unverified email addresses, and makes its draw. It admits
+    /// 600 buyers per minute.
     fn drawn(buyers: &[BuyerId]) -> Self {
         let mut plan = plan(50_000);
         plan.rules.hold_ms = 10 * MINUTE_MS;
@@ -66,8 +66,8 @@ impl Sale {
         joined.expect("open")[0]
     }
 
-    /// Simulates `minutes` of admission, and returns the number of buyers admitted in each minute. Of the buyers who are asked to verify
-    /// their email address, one in `one_in` does so, after 10 to 120 s.
+    /// Simulates `minutes` of admission, and returns the number of buyers admitted in each minute. Of the buyers who
+    /// are asked to verify their email address, one in `one_in` does so, after 10 to 120 s.
     fn play(&mut self, one_in: u64, minutes: u64) -> Vec<u64> {
         let (mut called, mut answers) = (0, BTreeMap::new());
         let mut minute = |_| {
@@ -184,8 +184,8 @@ fn a_strangers_join_reveals_no_position_and_takes_none() {
     assert_eq!(refused, Err(Rejection::QueueFull));
 }
 
-/// A room that is paused for an hour again and again goes through the same states as one that never is: no call runs out, no position
-/// lapses and no turn ends during a pause, and each does so as soon afterwards as it would have.
+/// A room that is paused for an hour again and again goes through the same states as one that never is: no call runs
+/// out, no position lapses and no turn ends during a pause, and each does so as soon afterwards as it would have.
 #[test]
 fn pauses_postpone_admissions_calls_and_lapses_by_their_length() {
     const PAUSE_MS: u64 = 60 * MINUTE_MS;

@@ -5,8 +5,8 @@ use super::{ClosedRoster, Draw, Entry, LostDraw, SavedWaitingRoom, WaitingRoom, 
 use crate::events::{EventPlan, EventRules};
 use crate::ids::Timestamp;
 
-/// A read-only view of a [`WaitingRoom`] or of a [`RoomCopy`]. It offers only the queries that do not need the roster, because a copy has
-/// no roster.
+/// A read-only view of a [`WaitingRoom`] or of a [`RoomCopy`]. It offers only the queries that do not need the roster,
+/// because a copy has no roster.
 #[derive(Clone, Copy)]
 pub struct RoomView<'a> {
     room: &'a WaitingRoom,
@@ -22,11 +22,12 @@ pub struct RoomCopy {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RoomImage {
-    /// The state of the waiting room, without its roster. The history of the admission cursor is limited to the entries that the copy which
-    /// requested this update does not have yet.
+    /// The state of the waiting room, without its roster. The history of the admission cursor is limited to the entries
+    /// that the copy which requested this update does not have yet.
     pub saved: SavedWaitingRoom,
     pub joined: u64,
-    /// The bitmap of the drawn positions whose entries are moved to the end. Empty if there are none, or if the copy has the draw.
+    /// The bitmap of the drawn positions whose entries are moved to the end. Empty if there are none, or if the copy
+    /// has the draw.
     pub moved: Vec<u64>,
 }
 
@@ -42,16 +43,17 @@ impl<'a> RoomView<'a> {
         self.room.status_with(self.joined, rules)
     }
 
-    /// A number that tells how far the waiting room's admission has advanced. It grows with each admitted buyer and each skipped queue
-    /// position. A node that keeps a copy of the waiting room sends this number when it asks for an update, so that it gets only the cursor
-    /// positions that it lacks.
+    /// A number that tells how far the waiting room's admission has advanced. It grows with each admitted buyer and
+    /// each skipped queue position. A node that keeps a copy of the waiting room sends this number when it asks for an
+    /// update, so that it gets only the cursor positions that it lacks.
     pub fn progress(self) -> u64 {
         self.room.admission.progress()
     }
 
-    /// The admission status of a buyer who verified their email address only after the admission cursor had skipped them. Such late buyers
-    /// form a queue of their own, and `late` is this buyer's index in it. Returns how many late buyers still wait ahead, and the time of
-    /// this buyer's admission (`None` while waiting), postponed as by [`Self::reached`].
+    /// The admission status of a buyer who verified their email address only after the admission cursor had skipped
+    /// them. Such late buyers form a queue of their own, and `late` is this buyer's index in it. Returns how many late
+    /// buyers still wait ahead, and the time of this buyer's admission (`None` while waiting), postponed as by
+    /// [`Self::reached`].
     pub fn late_turn(self, late: u32, now: Timestamp) -> (u64, Option<Timestamp>) {
         let admission = &self.room.admission;
         let ahead = u64::from(late).saturating_sub(admission.calls.late_admitted);
@@ -89,8 +91,8 @@ impl<'a> RoomView<'a> {
         self.room.lost_draw()
     }
 
-    /// The data that brings a copy of the waiting room up to date. `progress` is the copy's [`Self::progress`], or 0 if there is no copy
-    /// yet. `has_draw` says whether the copy has the draw.
+    /// The data that brings a copy of the waiting room up to date. `progress` is the copy's [`Self::progress`], or 0 if
+    /// there is no copy yet. `has_draw` says whether the copy has the draw.
     pub fn image(self, progress: u64, has_draw: bool) -> RoomImage {
         let marks = &self.room.admission.marks;
         let known = marks.partition_point(|mark| mark.progress() <= progress);
@@ -104,9 +106,9 @@ impl<'a> RoomView<'a> {
 }
 
 impl RoomCopy {
-    /// Builds a read-only copy of a waiting room from the update `image`. `earlier` is the previous copy, if there is one, and its history
-    /// of cursor positions is carried over. That history grows with each update, so the caller has to limit its memory by occasionally
-    /// starting again without a previous copy.
+    /// Builds a read-only copy of a waiting room from the update `image`. `earlier` is the previous copy, if there is
+    /// one, and its history of cursor positions is carried over. That history grows with each update, so the caller has
+    /// to limit its memory by occasionally starting again without a previous copy.
     pub fn new(plan: &EventPlan, image: RoomImage, earlier: Option<Self>) -> Self {
         let mut room = WaitingRoom::restore(plan, image.saved);
         if let Some(draw) = &mut room.draw {

@@ -33,8 +33,8 @@ pub struct WaitingRoom {
     pub(super) claims: Claims,
     pub(super) codes: Codes,
     pub(super) ballot_mails: BallotMails,
-    /// The summary of the roster at the time when it was closed for the draw of queue positions. `None` before the sale opens. Also `None`
-    /// if the draw uses the operator's secret instead of a public random value.
+    /// The summary of the roster at the time when it was closed for the draw of queue positions. `None` before the sale
+    /// opens. Also `None` if the draw uses the operator's secret instead of a public random value.
     pub(super) closed: Option<ClosedRoster>,
     pub(super) draw: Option<Draw>,
     pub(super) admission: Admission,
@@ -43,8 +43,8 @@ pub struct WaitingRoom {
     pub(super) stock: Vec<(ShardId, Stock)>,
     /// The restores and repairs that have affected the roster, oldest first.
     pub(super) rollbacks: Vec<Rollback>,
-    /// Whether the waiting room has to check, at its next update, if its draw of queue positions was lost. The flag is set after a restore
-    /// or repair, because the draw may have been made in the log entries that were lost.
+    /// Whether the waiting room has to check, at its next update, if its draw of queue positions was lost. The flag is
+    /// set after a restore or repair, because the draw may have been made in the log entries that were lost.
     pub(super) is_closing_in_doubt: bool,
     pub(super) lost_draw: Option<LostDraw>,
 }
@@ -69,21 +69,22 @@ pub struct Draw {
     pub people: u64,
     /// The roster's fingerprint.
     pub root: Hash,
-    /// The publicly verifiable random value from which the draw's seed is derived. It is empty if fewer than two people took part in the
-    /// draw.
+    /// The publicly verifiable random value from which the draw's seed is derived. It is empty if fewer than two people
+    /// took part in the draw.
     pub public_value: Vec<u8>,
     pub seed: Hash,
     pub order: QueueOrder,
 }
 
 impl Draw {
-    /// The queue position that the draw has given to the buyer with this index in the roster. `None` if the buyer did not take part in the
-    /// draw.
+    /// The queue position that the draw has given to the buyer with this index in the roster. `None` if the buyer did
+    /// not take part in the draw.
     pub fn position(&self, index: u64) -> Option<u64> {
         self.order.position(index)
     }
 
-    /// The roster index of the buyer to whom the draw has given the queue position `position`. `None` if the draw has no such position.
+    /// The roster index of the buyer to whom the draw has given the queue position `position`. `None` if the draw has
+    /// no such position.
     pub fn index(&self, position: u64) -> Option<u64> {
         self.order.index(position)
     }
@@ -113,9 +114,11 @@ pub struct WaitingRoomStatus {
     pub cursor: u64,
     /// Number of buyers who are admitted.
     pub admitted: u64,
-    /// Number of buyers who wait: those whom the cursor has not reached, and those who verified their email address after being skipped.
+    /// Number of buyers who wait: those whom the cursor has not reached, and those who verified their email address
+    /// after being skipped.
     pub waiting: u64,
-    /// Number of waiting buyers who verified their email address after admission had skipped them. They are admitted first.
+    /// Number of waiting buyers who verified their email address after admission had skipped them. They are admitted
+    /// first.
     pub late: u64,
     /// Buyers with an unverified queue position below this one are asked to verify their email address.
     pub called: u64,
@@ -140,8 +143,8 @@ pub struct Proof {
 }
 
 impl WaitingRoom {
-    /// Creates an empty waiting room. Until the shards report their stock, it assumes that all seats of the event's plan are available. A
-    /// waiting room that serves all nights of a tour starts with no available seats instead.
+    /// Creates an empty waiting room. Until the shards report their stock, it assumes that all seats of the event's
+    /// plan are available. A waiting room that serves all nights of a tour starts with no available seats instead.
     pub fn new(plan: &EventPlan) -> Self {
         let shards = plan.rules.tour.iter().flat_map(|tour| tour.shards());
         let mut stock: Vec<_> = shards.map(|shard| (shard, Stock::default())).collect();
@@ -179,8 +182,9 @@ impl WaitingRoom {
         }
     }
 
-    /// Advances the waiting room to the time `now`. When the registration ends, the roster is closed. Once the queue positions are drawn
-    /// and the sale has opened, the admission cursor moves forward. Returns the number of buyers admitted.
+    /// Advances the waiting room to the time `now`. When the registration ends, the roster is closed. Once the queue
+    /// positions are drawn and the sale has opened, the admission cursor moves forward. Returns the number of buyers
+    /// admitted.
     ///
     /// `version` is the cluster version whose rules apply.
     pub fn step(&mut self, rules: &EventRules, version: u16, now: Timestamp) -> u64 {
@@ -207,8 +211,8 @@ impl WaitingRoom {
         }
     }
 
-    /// Checks that `round` is the round of the public randomness beacon that decides the waiting room's draw, and that the round's
-    /// publication time has been reached.
+    /// Checks that `round` is the round of the public randomness beacon that decides the waiting room's draw, and that
+    /// the round's publication time has been reached.
     pub fn check_round(
         &self,
         rules: &EventRules,
@@ -227,8 +231,9 @@ impl WaitingRoom {
         Ok((beacon, closed))
     }
 
-    /// Draws the queue positions of the waiting room. The random seed is `signature`, the value that the public randomness beacon has
-    /// published for the round number `round`. If the draw has already taken place, nothing changes.
+    /// Draws the queue positions of the waiting room. The random seed is `signature`, the value that the public
+    /// randomness beacon has published for the round number `round`. If the draw has already taken place, nothing
+    /// changes.
     pub fn draw_with(
         &mut self,
         rules: &EventRules,
@@ -282,8 +287,8 @@ impl WaitingRoom {
         self.clock.pause.is_some()
     }
 
-    /// Lets admission continue after the clock was set back. A roster that was closed after the new time and has had no draw is reopened,
-    /// because its draw would otherwise wait for a beacon value that lies in the future.
+    /// Lets admission continue after the clock was set back. A roster that was closed after the new time and has had no
+    /// draw is reopened, because its draw would otherwise wait for a beacon value that lies in the future.
     pub(crate) fn rewind(&mut self, rewind: Rewind) {
         let to = rewind.to;
         let is_reopened = self.draw.is_none() && self.closed.take_if(|it| it.at > to).is_some();
@@ -361,13 +366,14 @@ impl WaitingRoom {
         self.roster.len()
     }
 
-    /// The queue position up to which admission has advanced. Everyone at a lower position has been admitted or skipped. The value never
-    /// decreases.
+    /// The queue position up to which admission has advanced. Everyone at a lower position has been admitted or
+    /// skipped. The value never decreases.
     pub fn cursor(&self) -> u64 {
         self.admission.cursor
     }
 
-    /// The ids of all mailboxes that have joined, in the order of their arrival. [`Self::account`] has the buyer behind one.
+    /// The ids of all mailboxes that have joined, in the order of their arrival. [`Self::account`] has the buyer behind
+    /// one.
     pub fn roster(&self) -> &[BuyerId] {
         self.roster.people()
     }
@@ -377,7 +383,8 @@ impl WaitingRoom {
         self.claims.all()
     }
 
-    /// The single-use code with which each roster entry has joined, by index; 0 for none. Entries beyond the end of the list have none.
+    /// The single-use code with which each roster entry has joined, by index; 0 for none. Entries beyond the end of the
+    /// list have none.
     pub fn codes(&self) -> &[u64] {
         self.codes.all()
     }
@@ -391,8 +398,8 @@ impl WaitingRoom {
         })
     }
 
-    /// The queue position of a roster index; `None` until the roster is closed. A buyer in the closed roster gets the drawn position, or
-    /// `None` until the draw. For a buyer who joined later, the position equals the index.
+    /// The queue position of a roster index; `None` until the roster is closed. A buyer in the closed roster gets the
+    /// drawn position, or `None` until the draw. For a buyer who joined later, the position equals the index.
     pub fn position(&self, index: u64) -> Option<u64> {
         let people = self.people_in_draw()?;
         if index < people {
@@ -407,8 +414,9 @@ impl WaitingRoom {
         drawn.or(self.closed.map(|closed| closed.people))
     }
 
-    /// The time at which the admission cursor passed a queue position; `None` if it has not yet. Old history of the cursor is discarded, so
-    /// for a buyer whose queue pass has long expired the result can be later than the true time. The pass still counts as expired.
+    /// The time at which the admission cursor passed a queue position; `None` if it has not yet. Old history of the
+    /// cursor is discarded, so for a buyer whose queue pass has long expired the result can be later than the true
+    /// time. The pass still counts as expired.
     ///
     /// The time is postponed by all pauses between then and `now`, so that deadlines can be counted from it.
     pub fn reached(&self, position: u64, now: Timestamp) -> Option<Timestamp> {
@@ -419,8 +427,8 @@ impl WaitingRoom {
         Some(self.clock.to_ledger_time(at, now))
     }
 
-    /// The time of the first admission within the last `span_ms`, and the number of buyers admitted in that span; `None` if there
-    /// were none. Pauses do not count towards the span, and postpone that time.
+    /// The time of the first admission within the last `span_ms`, and the number of buyers admitted in that span;
+    /// `None` if there were none. Pauses do not count towards the span, and postpone that time.
     pub fn admitted_within(&self, span_ms: u64, now: Timestamp) -> Option<(Timestamp, u64)> {
         let (marks, reading) = (&self.admission.marks, self.clock.read(now));
         let old = marks.partition_point(|mark| reading.since_ms(mark.at) >= span_ms);
@@ -440,8 +448,8 @@ impl WaitingRoom {
         self.draw.as_ref()
     }
 
-    /// The proof that the roster entry `index` took part in the draw; `None` before the draw, and for buyers who joined after the
-    /// roster was closed.
+    /// The proof that the roster entry `index` took part in the draw; `None` before the draw, and for buyers who joined
+    /// after the roster was closed.
     pub fn proof(&self, index: u64) -> Option<Proof> {
         let draw = self.draw.as_ref()?;
         let position = draw.position(index)?;
@@ -459,14 +467,14 @@ impl WaitingRoom {
             + self.stock.capacity() * size_of::<(ShardId, Stock)>()
     }
 
-    /// Closes the roster. The draw normally waits for a public random value. It takes place at once if fewer than two people have joined,
-    /// or if the event draws with an operator's secret.
+    /// Closes the roster. The draw normally waits for a public random value. It takes place at once if fewer than two
+    /// people have joined, or if the event draws with an operator's secret.
     fn close_roster(&mut self, rules: &EventRules, version: u16, now: Timestamp) {
         let Some(queue) = &rules.queue else { return };
         match &queue.draw {
             DrawRules::Public { beacon, .. } => {
-                // A ballot's round follows from the end of its registration, so that a rollback leaves no choice of rounds. After a
-                // longer delay, the roster would not be published well before that round's value.
+                // A ballot's round follows from the end of its registration, so that a rollback leaves no choice of
+                // rounds. After a longer delay, the roster would not be published well before that round's value.
                 let end = rules.ballot().map(|ballot| ballot.closes_at);
                 let is_on_time =
                     |end: &Timestamp| version >= version::ROLLBACKS && now.since_ms(*end) <= beacon.delay_ms() / 2;
@@ -489,7 +497,8 @@ impl WaitingRoom {
         }
     }
 
-    /// The roster with everyone who has joined so far, and the unverified entries of limited groups that its root covers.
+    /// The roster with everyone who has joined so far, and the unverified entries of limited groups that its root
+    /// covers.
     pub(super) fn roster_at(&self, beacon: Beacon, at: Timestamp) -> (ClosedRoster, Vec<u32>) {
         let round = beacon.deciding_round(at);
         let round = if planted!(RandomnessTakenEarly) {
@@ -529,8 +538,8 @@ impl WaitingRoom {
         self.admission.open(self.clock.read(now), self.available());
     }
 
-    /// How many of the `joined` queue positions can be admitted: all of them, or the number of winners if the sale is a ballot. The result
-    /// is never below the cursor, so lowering the number of winners revokes no admission.
+    /// How many of the `joined` queue positions can be admitted: all of them, or the number of winners if the sale is a
+    /// ballot. The result is never below the cursor, so lowering the number of winners revokes no admission.
     fn admissible(&self, joined: u64, rules: &EventRules) -> u64 {
         let winners = |ballot: Ballot| self.cursor().max(ballot.winners.into());
         rules.ballot().map_or(joined, |ballot| joined.min(winners(ballot)))
@@ -558,16 +567,16 @@ impl WaitingRoom {
     }
 }
 
-/// The time at which a waiting room's roster closes, and the time at which admission begins. The two times differ only if the sale is a
-/// ballot (a ticket lottery).
+/// The time at which a waiting room's roster closes, and the time at which admission begins. The two times differ only
+/// if the sale is a ballot (a ticket lottery).
 struct Times {
     closes_at: Timestamp,
     opens_at: Timestamp,
 }
 
 impl Times {
-    /// The times at which the roster closes and admission begins under these rules. `None` if no opening is scheduled, for example because
-    /// the sale is paused, closed or cancelled.
+    /// The times at which the roster closes and admission begins under these rules. `None` if no opening is scheduled,
+    /// for example because the sale is paused, closed or cancelled.
     fn of(rules: &EventRules, now: Timestamp) -> Option<Self> {
         let opens_at = match rules.sale {
             Sale::Scheduled => rules.opens_at,

@@ -14,10 +14,11 @@ pub enum Claimant {
 pub enum Counter {
     /// Tickets with the voucher of this number.
     Voucher(u16),
-    /// Counts the tickets with one individual code of a voucher. For a voucher with a shared code, it counts the tickets of one buyer.
+    /// Counts the tickets with one individual code of a voucher. For a voucher with a shared code, it counts the
+    /// tickets of one buyer.
     Code { voucher: u16, holder: u128 },
-    /// Counts the tickets of one person or one payment card. For a person, these are the reserved, bought and received tickets. For a card,
-    /// they are the tickets that were paid with it.
+    /// Counts the tickets of one person or one payment card. For a person, these are the reserved, bought and received
+    /// tickets. For a card, they are the tickets that were paid with it.
     Of(Claimant),
     /// Seats that wait for a bank transfer.
     BankTransfers,

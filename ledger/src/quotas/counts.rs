@@ -12,8 +12,8 @@ use crate::step::{Answer, Grant, Step, TicketChange};
 
 impl Ledger {
     /// The number of tickets in a counter: the sum over all shards if this shard is its keeper, and otherwise
-    /// [`Self::own_count`]. The tickets of a person or a card include those for the other nights of a tour, which have the same
-    /// keeper.
+    /// [`Self::own_count`]. The tickets of a person or a card include those for the other nights of a tour, which have
+    /// the same keeper.
     pub fn count(&self, event: EventId, counter: Counter) -> u32 {
         let others = match counter {
             Counter::Of(claimant) => self.count_at_other_nights(event, claimant),
@@ -36,8 +36,8 @@ impl Ledger {
         self.own_count(event, counter).saturating_add(elsewhere)
     }
 
-    /// The number of tickets in this shard that count towards the limit of `counter`, such as the limit per person or per promo code.
-    /// Tickets in other shards are not included.
+    /// The number of tickets in this shard that count towards the limit of `counter`, such as the limit per person or
+    /// per promo code. Tickets in other shards are not included.
     pub fn own_count(&self, event: EventId, counter: Counter) -> u32 {
         match counter {
             Counter::Voucher(_) | Counter::Code { .. } | Counter::BankTransfers => self.vouchers.get(event, counter),
@@ -50,8 +50,9 @@ impl Ledger {
         }
     }
 
-    /// Number of tickets that count towards a person's purchase limit in addition to their orders for this event in this shard. These are
-    /// tickets received from other people, tickets in other shards, and tickets for other nights of the tour.
+    /// Number of tickets that count towards a person's purchase limit in addition to their orders for this event in
+    /// this shard. These are tickets received from other people, tickets in other shards, and tickets for other nights
+    /// of the tour.
     pub(crate) fn other_tickets_of(&self, event: EventId, person: BuyerId) -> u16 {
         let elsewhere = self.quotas.elsewhere(event, Counter::person(person));
         let other_nights = self.count_at_other_nights(event, Claimant::Person(person));
@@ -97,8 +98,8 @@ impl Ledger {
         (keeper != self.shard && self.has_transactions()).then_some(keeper)
     }
 
-    /// How many more tickets can be added without exceeding any of `limits`, according to the counts that this shard has. Each limit is a
-    /// counter with its maximum.
+    /// How many more tickets can be added without exceeding any of `limits`, according to the counts that this shard
+    /// has. Each limit is a counter with its maximum.
     pub(crate) fn quota_left(&self, event: EventId, limits: &[(Counter, u32)]) -> u32 {
         let left = |(counter, max): &(Counter, u32)| {
             let left = max.saturating_sub(self.count(event, *counter));
@@ -107,8 +108,8 @@ impl Ledger {
         limits.iter().map(left).min().unwrap_or(0)
     }
 
-    /// How many of the requested `tickets` the present command may add without exceeding any of `limits`. One shard must enforce all of
-    /// these limits. If that is another shard, it is asked to reserve the tickets.
+    /// How many of the requested `tickets` the present command may add without exceeding any of `limits`. One shard
+    /// must enforce all of these limits. If that is another shard, it is asked to reserve the tickets.
     pub(crate) fn quota(&mut self, event: EventId, limits: &[(Counter, u32)], tickets: u32) -> Result<u32, Rejection> {
         let keeper = limits.first().and_then(|(it, _)| self.other_keeper(event, *it));
         let Some(keeper) = keeper else {
@@ -118,8 +119,8 @@ impl Ledger {
         Ok(self.ask_one(keeper, Step::Quota { event, limits, tickets })?.quota)
     }
 
-    /// Prepares [`Step::Quota`]: reserves tickets against purchase limits. `limits` lists each limit's counter with its maximum. The number
-    /// reserved is `tickets`, or fewer if one of the limits has less room left.
+    /// Prepares [`Step::Quota`]: reserves tickets against purchase limits. `limits` lists each limit's counter with its
+    /// maximum. The number reserved is `tickets`, or fewer if one of the limits has less room left.
     pub(crate) fn reserve_quota(&mut self, event: EventId, limits: &[(Counter, u32)], tickets: u32) -> Answer {
         self.events.get(&event).ok_or(Rejection::EventUnknown)?;
         let quota = self.quota_left(event, limits).min(tickets);
@@ -130,8 +131,8 @@ impl Ledger {
         })
     }
 
-    /// Handles [`Message::Count`]: stores how many tickets the shard `from` has counted towards a limit per person, card or promo code. The
-    /// count is stored even if the event is not installed in this shard yet.
+    /// Handles [`Message::Count`]: stores how many tickets the shard `from` has counted towards a limit per person,
+    /// card or promo code. The count is stored even if the event is not installed in this shard yet.
     pub(crate) fn record_count(&mut self, from: ShardId, event: EventId, counter: Counter, tickets: u32) {
         if !self.has_removed(event) && !self.archive.is_dropped(event) {
             self.quotas.change_count(event, (counter, from), |before| {
@@ -166,8 +167,8 @@ impl Ledger {
         self.quotas.changed = changed;
     }
 
-    /// Clears the list of ticket counters whose changes would be reported to other shards. It is called after a rejected command and after
-    /// loading a snapshot, because there is no real change to report then.
+    /// Clears the list of ticket counters whose changes would be reported to other shards. It is called after a
+    /// rejected command and after loading a snapshot, because there is no real change to report then.
     pub(crate) fn forget_changed_counters(&mut self) {
         self.collect_changed_counters();
         self.quotas.changed.clear();

@@ -1,7 +1,8 @@
 //! Assignment of home shards to buyers and cards. The home shard enforces their purchase limit.
 //!
-//! The registrar shard decides: the first home claim that it applies is permanent, and is valid for all nights of a tour. Any other shard
-//! learns the home through the same `ClaimHomes` command, before it counts tickets for that buyer or card.
+//! The registrar shard decides: the first home claim that it applies is permanent, and is valid for all nights of a
+//! tour. Any other shard learns the home through the same `ClaimHomes` command, before it counts tickets for that buyer
+//! or card.
 
 use std::collections::BTreeSet;
 
@@ -15,16 +16,17 @@ use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {
-    /// The home shard of a buyer or card at an event. Returns `None` if this shard has not recorded a home for that buyer or card.
+    /// The home shard of a buyer or card at an event. Returns `None` if this shard has not recorded a home for that
+    /// buyer or card.
     pub fn home_of(&self, event: EventId, claimant: Claimant) -> Option<ShardId> {
         self.quotas.home(event, claimant)
     }
 
-    /// The home shard of a buyer or card at this event ([`Self::home_of`]). If no home shard is assigned at this event, returns the home
-    /// shard assigned at another event of the same tour.
+    /// The home shard of a buyer or card at this event ([`Self::home_of`]). If no home shard is assigned at this event,
+    /// returns the home shard assigned at another event of the same tour.
     ///
-    /// Other events are ignored if their archiving has ever begun. An event is not told about new assignments while it is archived, so its
-    /// assignments may be outdated.
+    /// Other events are ignored if their archiving has ever begun. An event is not told about new assignments while it
+    /// is archived, so its assignments may be outdated.
     pub fn home_in_tour(&self, event: EventId, claimant: Claimant) -> Option<ShardId> {
         self.home_of(event, claimant).or_else(|| {
             self.other_nights(event)
@@ -33,8 +35,8 @@ impl Ledger {
         })
     }
 
-    /// All buyers and cards that this shard knows from an order, a payment or a home assignment, each with its event. The call scans all of
-    /// those tables.
+    /// All buyers and cards that this shard knows from an order, a payment or a home assignment, each with its event.
+    /// The call scans all of those tables.
     pub fn claimants(&self) -> BTreeSet<(EventId, Claimant)> {
         let buyers = self
             .buyers
@@ -56,8 +58,8 @@ impl Ledger {
         people.chain(cards).chain(pending).chain(known).collect()
     }
 
-    /// Handles [`Command::ClaimHomes`](crate::Command::ClaimHomes): assigns home shards to buyers and cards that have none, and
-    /// returns the home of each.
+    /// Handles [`Command::ClaimHomes`](crate::Command::ClaimHomes): assigns home shards to buyers and cards that have
+    /// none, and returns the home of each.
     pub(crate) fn claim_homes(&mut self, event: EventId, claims: &[(Claimant, ShardId)]) -> Outcome {
         if !self.has_transactions() {
             return Err(Rejection::VersionOld);

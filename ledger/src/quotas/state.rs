@@ -1,4 +1,5 @@
-//! A shard's state for purchase limits: the known home shards of buyers and cards, and the ticket counts that other shards have reported.
+//! A shard's state for purchase limits: the known home shards of buyers and cards, and the ticket counts that other
+//! shards have reported.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -6,14 +7,16 @@ use std::ops::RangeInclusive;
 use super::{Claimant, Counter};
 use crate::ids::{EventId, ShardId};
 
-/// A placeholder shard id. Tickets that are reserved for an undecided cross-shard command are counted under it. No real shard has this id.
+/// A placeholder shard id. Tickets that are reserved for an undecided cross-shard command are counted under it. No real
+/// shard has this id.
 const RESERVED: ShardId = ShardId(0);
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Quotas {
     homes: BTreeMap<EventId, BTreeMap<Claimant, ShardId>>,
-    /// The numbers of tickets that other shards have reported for the limits that this shard enforces, such as the limit per promo code.
-    /// The keys are the event, the limit's counter and the reporting shard. Counts of 0 are not stored.
+    /// The numbers of tickets that other shards have reported for the limits that this shard enforces, such as the
+    /// limit per promo code. The keys are the event, the limit's counter and the reporting shard. Counts of 0 are not
+    /// stored.
     counts: BTreeMap<EventId, BTreeMap<(Counter, ShardId), u32>>,
     /// Counters that the present command has changed. Empty between commands.
     pub(crate) changed: Vec<(EventId, Counter)>,
@@ -28,8 +31,8 @@ impl Quotas {
         self.homes.entry(event).or_default().insert(claimant, home);
     }
 
-    /// The ticket counts that are stored for a range of counters: those that other shards have reported, and those that undecided
-    /// transactions have reserved.
+    /// The ticket counts that are stored for a range of counters: those that other shards have reported, and those that
+    /// undecided transactions have reserved.
     pub(crate) fn range(
         &self,
         event: EventId,
@@ -43,8 +46,9 @@ impl Quotas {
             .map(|((counter, _), count)| (*counter, *count))
     }
 
-    /// How many tickets count towards the purchase limit `counter` in addition to those of this shard's own orders. These are the tickets
-    /// that other shards have reported, and the tickets that undecided transactions have reserved.
+    /// How many tickets count towards the purchase limit `counter` in addition to those of this shard's own orders.
+    /// These are the tickets that other shards have reported, and the tickets that undecided transactions have
+    /// reserved.
     pub(crate) fn elsewhere(&self, event: EventId, counter: Counter) -> u32 {
         let counts = self.range(event, counter..=counter);
         counts.fold(0, |sum, (_, count)| sum.saturating_add(count))
@@ -64,10 +68,11 @@ impl Quotas {
         }
     }
 
-    /// Ends a transaction's reservation of tickets against the purchase limits in `limits`. Called when the transaction is decided.
+    /// Ends a transaction's reservation of tickets against the purchase limits in `limits`. Called when the transaction
+    /// is decided.
     ///
-    /// If `used_by` names a shard, the tickets are added to that shard's count, until the shard next reports its own count. If `used_by` is
-    /// `None`, the tickets no longer count towards the limits.
+    /// If `used_by` names a shard, the tickets are added to that shard's count, until the shard next reports its own
+    /// count. If `used_by` is `None`, the tickets no longer count towards the limits.
     pub(crate) fn end_reservation(
         &mut self,
         event: EventId,

@@ -17,12 +17,13 @@ pub(crate) struct VoucherUses {
     pub(crate) counts: BTreeMap<(EventId, Counter), u32>,
     /// The orders that wait for a bank transfer, by event and buyer.
     pub(crate) transfers: BTreeSet<(EventId, BuyerId, OrderId)>,
-    /// The ticket counters, such as the uses of a promo code, that have changed while the current command is being applied.
+    /// The ticket counters, such as the uses of a promo code, that have changed while the current command is being
+    /// applied.
     pub(crate) changed: Vec<(EventId, Counter)>,
 }
 
-/// The two counters that a ticket with a promo code increases. The first counts all uses of the promo code. The second counts the uses of
-/// the individual code, or the buyer's uses if all buyers share one code.
+/// The two counters that a ticket with a promo code increases. The first counts all uses of the promo code. The second
+/// counts the uses of the individual code, or the buyer's uses if all buyers share one code.
 pub(crate) fn voucher_counters(code: VoucherCode, buyer: BuyerId) -> [Counter; 2] {
     let holder = match code.single {
         0 => buyer.0,
@@ -37,8 +38,8 @@ impl VoucherUses {
         self.counts.get(&(event, counter)).copied().unwrap_or(0)
     }
 
-    /// Adds an order's tickets to the usage count of its promo code. Called when the order's seats are held, and when the order is restored
-    /// from a snapshot.
+    /// Adds an order's tickets to the usage count of its promo code. Called when the order's seats are held, and when
+    /// the order is restored from a snapshot.
     pub(crate) fn add(&mut self, order: &Order) {
         if is_counted(order) {
             self.change(order, |count| count + order.voucher_tickets());
@@ -48,8 +49,8 @@ impl VoucherUses {
         }
     }
 
-    /// Makes exchanged tickets count permanently against the limits of the order's promo code, because the tickets for the new date can
-    /// keep the discount. `places` identifies the exchanged tickets in `order`.
+    /// Makes exchanged tickets count permanently against the limits of the order's promo code, because the tickets for
+    /// the new date can keep the discount. `places` identifies the exchanged tickets in `order`.
     pub(crate) fn add_exchanged(&mut self, order: &Order, places: PlaceMask) {
         let covered = order
             .voucher()
@@ -57,8 +58,8 @@ impl VoucherUses {
         self.change(order, |count| count + u32::from(covered.count()));
     }
 
-    /// Subtracts `tickets` from the ticket counts to which the order contributes, such as the uses of its promo code. It is called when the
-    /// order ends or some of its tickets are returned.
+    /// Subtracts `tickets` from the ticket counts to which the order contributes, such as the uses of its promo code.
+    /// It is called when the order ends or some of its tickets are returned.
     pub(crate) fn give_back(&mut self, order: &Order, tickets: u32) {
         self.change(order, |count| count.saturating_sub(tickets));
     }
@@ -83,8 +84,9 @@ impl VoucherUses {
         }
     }
 
-    /// Adds an order to the index of orders that wait for a bank transfer, and counts its seats towards the event's limit of unpaid
-    /// transfers. Called when an order begins to wait for a transfer, and when an order is restored from a snapshot.
+    /// Adds an order to the index of orders that wait for a bank transfer, and counts its seats towards the event's
+    /// limit of unpaid transfers. Called when an order begins to wait for a transfer, and when an order is restored
+    /// from a snapshot.
     pub(crate) fn add_bank_transfer(&mut self, order: &Order) {
         if order.awaits_bank_transfer() {
             self.transfers.insert((order.event, order.buyer, order.id));
@@ -94,8 +96,8 @@ impl VoucherUses {
         }
     }
 
-    /// Removes an order's seats from the count of seats that are reserved for unpaid bank transfers. Called when the order has ended or is
-    /// about to be sold.
+    /// Removes an order's seats from the count of seats that are reserved for unpaid bank transfers. Called when the
+    /// order has ended or is about to be sold.
     pub(crate) fn remove_bank_transfer(&mut self, order: &Order) {
         self.transfers.remove(&(order.event, order.buyer, order.id));
         if let seats @ 1.. = u32::from(order.unpaid_transfer_seats()) {

@@ -103,8 +103,9 @@ impl Ledger {
         Ok(Acceptance::Acknowledged)
     }
 
-    /// Recreates a payment attempt that had begun in the log entries which the shard has lost. The attempt's outcome is marked as unknown,
-    /// so the payment worker asks the provider for it. The order then continues as if the provider's answer had been delayed.
+    /// Recreates a payment attempt that had begun in the log entries which the shard has lost. The attempt's outcome is
+    /// marked as unknown, so the payment worker asks the provider for it. The order then continues as if the provider's
+    /// answer had been delayed.
     fn resume_lost_payment(&mut self, id: OrderId, attempt: u8, reference: &PaymentRef, now: Timestamp) -> Outcome {
         let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
         let keys = (0..order.legs.len()).map(|leg| order.leg_key(leg));
@@ -154,8 +155,8 @@ impl Ledger {
         Ok(Acceptance::Acknowledged)
     }
 
-    /// Refunds tickets whose seats a repair has taken away. With `keeps_money`, the tickets become void without a refund. If the order has
-    /// reached its limit of partial refunds, the whole order is refunded.
+    /// Refunds tickets whose seats a repair has taken away. With `keeps_money`, the tickets become void without a
+    /// refund. If the order has reached its limit of partial refunds, the whole order is refunded.
     fn refund_lost_tickets(&mut self, id: OrderId, tickets: &[TicketId], keeps_money: bool, now: Timestamp) -> Outcome {
         self.check_unlocked([Lock::Order(id)])?;
         let fee = Fee::share(if keeps_money { WHOLE } else { 0 });
@@ -168,8 +169,8 @@ impl Ledger {
 }
 
 impl Order {
-    /// Whether the order can have begun the payment attempt with this number in log entries that were lost, so that a repair may continue
-    /// it.
+    /// Whether the order can have begun the payment attempt with this number in log entries that were lost, so that a
+    /// repair may continue it.
     pub(super) fn may_resume(&self, attempt: u8) -> bool {
         let is_opening = matches!(self.state(), OrderState::Opening { .. });
         (self.attempts + 1..=PAYMENT_ATTEMPTS_MAX).contains(&attempt)
@@ -179,8 +180,8 @@ impl Order {
     }
 }
 
-/// Whether a message between shards is still delivered if it was waiting when a repair began. All other waiting messages are dropped. The
-/// repair compares the shards and makes its own corrections, which those messages could undo.
+/// Whether a message between shards is still delivered if it was waiting when a repair began. All other waiting
+/// messages are dropped. The repair compares the shards and makes its own corrections, which those messages could undo.
 pub(super) fn survives_fence(message: &Message) -> bool {
     matches!(
         message,

@@ -1,5 +1,5 @@
-//! The phase in which a shard is closed for its repair: the start of a new shard generation, the commands that are still accepted, and the
-//! reopening.
+//! The phase in which a shard is closed for its repair: the start of a new shard generation, the commands that are
+//! still accepted, and the reopening.
 
 use probes::planted;
 
@@ -14,8 +14,8 @@ use crate::state::Ledger;
 use crate::{shard_generation, version};
 
 impl Ledger {
-    /// Turns a surviving copy of a lost shard into the starting state of the shard's repair, with the given shard generation. This change
-    /// adds no fact to the feed.
+    /// Turns a surviving copy of a lost shard into the starting state of the shard's repair, with the given shard
+    /// generation. This change adds no fact to the feed.
     pub fn begin_generation(&mut self, generation: u8) {
         self.set_version(version::REPAIRS);
         self.record_last_fact();
@@ -23,8 +23,8 @@ impl Ledger {
         self.begin_generation_of_tables(generation);
     }
 
-    /// Refuses a command while the shard is closed for a repair. Only a few commands that are safe despite the lost log entries are let
-    /// through, such as repair steps and changes of an event's plan.
+    /// Refuses a command while the shard is closed for a repair. Only a few commands that are safe despite the lost log
+    /// entries are let through, such as repair steps and changes of an event's plan.
     pub(crate) fn check_open(&self, command: &Command) -> Result<(), Rejection> {
         let is_accepted = self.closed_since.is_none()
             || planted!(RepairedShardSellsAtOnce)
@@ -42,8 +42,8 @@ impl Ledger {
         is_accepted.then_some(()).ok_or(Rejection::Repairing)
     }
 
-    /// Handles [`RepairStep::Open`](crate::command::RepairStep::Open): ends the repair of this shard, and lets its orders and
-    /// deadlines continue.
+    /// Handles [`RepairStep::Open`](crate::command::RepairStep::Open): ends the repair of this shard, and lets its
+    /// orders and deadlines continue.
     pub(super) fn open_shard(&mut self, generation: u8, now: Timestamp) -> Outcome {
         let since = self.closed_since.filter(|_| generation == self.generation());
         let since = since.ok_or(Rejection::Malformed)?;
@@ -73,9 +73,9 @@ impl Ledger {
         self.end_holds_of_paused_sales(now)
     }
 
-    /// Ends the unpaid holds of all paused sales after a repair. The lost log entries may have released these holds and sold their seats to
-    /// other buyers, and pausing a sale does not stop buyers from paying for a hold. A payment that is already in progress may finish, but
-    /// cannot be retried.
+    /// Ends the unpaid holds of all paused sales after a repair. The lost log entries may have released these holds and
+    /// sold their seats to other buyers, and pausing a sale does not stop buyers from paying for a hold. A payment that
+    /// is already in progress may finish, but cannot be retried.
     fn end_holds_of_paused_sales(&mut self, now: Timestamp) -> Outcome {
         let is_doubtful = |order: &Order| {
             let sale = self.event(order.event).map(|it| it.plan.rules.sale);

@@ -11,8 +11,8 @@ use crate::limits::CLAIMS_PER_COMMAND_MAX;
 use crate::messages::Message;
 use crate::quotas::Claimant;
 
-/// Plans the steps that restore two kinds of lost records: the home shards of buyers and cards, which other shards still have, and
-/// the ticket counts for purchase limits that a shard has missed.
+/// Plans the steps that restore two kinds of lost records: the home shards of buyers and cards, which other shards
+/// still have, and the ticket counts for purchase limits that a shard has missed.
 pub(super) fn compare(shards: &Shards<'_>, registrar: fn(&EventPlan, Claimant) -> ShardId, round: &mut Round) {
     for plan in shards.events().filter(|plan| shards.is_complete(plan)) {
         let event = plan.event;

@@ -1,8 +1,8 @@
 //! Comparison of orders with their legs in other shards during a repair (P1, P2).
 //!
-//! The records of a shard that is not under repair are trusted for its own orders and seats. If two orders have the same seat, a sold order
-//! wins over an unsold order. Otherwise the order that got the seat later wins, because the earlier order must have released the seat in
-//! the lost log entries.
+//! The records of a shard that is not under repair are trusted for its own orders and seats. If two orders have the
+//! same seat, a sold order wins over an unsold order. Otherwise the order that got the seat later wins, because the
+//! earlier order must have released the seat in the lost log entries.
 
 use std::collections::BTreeSet;
 
@@ -17,7 +17,8 @@ use crate::outcome::{HeldLeg, LegSeats};
 use crate::seats::{Leg, LegState, SeatMask, TicketState, ticket_id};
 use crate::state::Ledger;
 
-/// Plans the repair steps that free the seats of orphaned legs. A leg is orphaned if the home shard of its order has no record of the leg.
+/// Plans the repair steps that free the seats of orphaned legs. A leg is orphaned if the home shard of its order has no
+/// record of the leg.
 pub(super) fn free_orphans(shards: &Shards<'_>, round: &mut Round) {
     for plan in shards.events().filter(|plan| shards.is_complete(plan)) {
         for ledger in shards.all() {
@@ -77,8 +78,8 @@ struct Claim<'a> {
     held: HeldLeg,
 }
 
-/// Plans the repair steps that restore legs which an order's home shard has recorded, but the shard of the seats has lost. If `is_sold` is
-/// `true`, only sold orders are examined; otherwise only unsold orders.
+/// Plans the repair steps that restore legs which an order's home shard has recorded, but the shard of the seats has
+/// lost. If `is_sold` is `true`, only sold orders are examined; otherwise only unsold orders.
 pub(super) fn reinstate(shards: &Shards<'_>, is_sold: bool, round: &mut Round) {
     let mut claims = Vec::new();
     for plan in shards.events().filter(|plan| shards.is_complete(plan)) {
@@ -145,8 +146,8 @@ impl Claim<'_> {
         round.handle(self.home.shard, self.ledger, message);
     }
 
-    /// Plans the repair step that takes `seats` away from this leg's order. A paid order loses the tickets for these seats, and an unpaid
-    /// order ends. Nothing is planned if the order has already returned all of these seats.
+    /// Plans the repair step that takes `seats` away from this leg's order. A paid order loses the tickets for these
+    /// seats, and an unpaid order ends. Nothing is planned if the order has already returned all of these seats.
     fn give_up(&self, shards: &Shards<'_>, seats: SeatMask, round: &mut Round) {
         let ticket = |ordinal| ticket_id(self.ledger.shard, self.key(), ordinal);
         let tickets: Vec<_> = seats.without(self.returned()).ordinals().map(ticket).collect();
@@ -182,8 +183,8 @@ impl Claim<'_> {
         self.update(state, found, round);
     }
 
-    /// Tells why a leg is missing in the shard that owns its seats: `true` if the leg has ended normally, and `false` if the shard has lost
-    /// the leg with its newest log entries.
+    /// Tells why a leg is missing in the shard that owns its seats: `true` if the leg has ended normally, and `false`
+    /// if the shard has lost the leg with its newest log entries.
     fn has_ended(&self) -> bool {
         let first = ticket_id(self.ledger.shard, self.key(), 0);
         let ticket = self.ledger.tickets().get(first);
@@ -209,8 +210,8 @@ impl Claim<'_> {
         }
     }
 
-    /// Resolves conflicts during a repair in which other orders have the same seats as this leg. A sold order keeps a seat against an
-    /// unsold order, and otherwise the newer hold keeps it. Returns `true` if there is no conflict.
+    /// Resolves conflicts during a repair in which other orders have the same seats as this leg. A sold order keeps a
+    /// seat against an unsold order, and otherwise the newer hold keeps it. Returns `true` if there is no conflict.
     fn evict_rivals(&self, shards: &Shards<'_>, round: &mut Round) -> bool {
         let (section, table) = (self.section(), &self.ledger.seats);
         let rank = (self.order.is_sold(), self.held.generation);
@@ -248,8 +249,8 @@ impl Claim<'_> {
         is_free
     }
 
-    /// Plans the messages that bring a leg from its present `state` to the state that its order expects, for example pinned or sold. A
-    /// message is also repeated if the order is still waiting for its answer.
+    /// Plans the messages that bring a leg from its present `state` to the state that its order expects, for example
+    /// pinned or sold. A message is also repeated if the order is still waiting for its answer.
     fn update(&self, state: LegState, found: Option<Leg>, round: &mut Round) {
         let (leg, number, until) = (self.key(), usize::from(self.held.leg), self.order.until);
         let count = |from, to, wanted: &dyn Fn(&Message) -> bool| {

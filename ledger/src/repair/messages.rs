@@ -1,5 +1,5 @@
-//! Repair of the messages between shards: restarting their numbering (a *fence*), delivering older messages that are still needed, and
-//! ending transactions whose decision was lost.
+//! Repair of the messages between shards: restarting their numbering (a *fence*), delivering older messages that are
+//! still needed, and ending transactions whose decision was lost.
 
 use std::collections::BTreeMap;
 
@@ -13,11 +13,11 @@ use crate::shard_generation;
 use crate::step::Step;
 use crate::transactions::Prepared;
 
-/// Plans the `Fence` steps of a repair. These steps restart the numbering of messages between each shard under repair and every other
-/// shard, so that messages from before the repair are ignored.
+/// Plans the `Fence` steps of a repair. These steps restart the numbering of messages between each shard under repair
+/// and every other shard, so that messages from before the repair are ignored.
 ///
-/// If `is_closed` is `true`, the steps are planned for the shards under repair. Otherwise they are planned for the running shards. The
-/// running shards must apply their steps first, because they accept outdated messages until then.
+/// If `is_closed` is `true`, the steps are planned for the shards under repair. Otherwise they are planned for the
+/// running shards. The running shards must apply their steps first, because they accept outdated messages until then.
 pub(super) fn fence(shards: &Shards<'_>, is_closed: bool, round: &mut Round) {
     for ledger in shards.all() {
         for peer in shards.all() {
@@ -39,8 +39,8 @@ pub(super) fn fence(shards: &Shards<'_>, is_closed: bool, round: &mut Round) {
 
 /// Plans the delivery of undelivered messages to the shards that are under repair.
 ///
-/// If the sending shard is also under repair, all of its messages are delivered. Otherwise, delivery stops before the first message that
-/// could undo the repair's corrections (see `survives_fence`).
+/// If the sending shard is also under repair, all of its messages are delivered. Otherwise, delivery stops before the
+/// first message that could undo the repair's corrections (see `survives_fence`).
 pub(super) fn deliver(shards: &Shards<'_>, round: &mut Round) {
     for from in shards.all() {
         let is_closed = shards.is_closed(from.shard);
@@ -62,8 +62,8 @@ pub(super) fn deliver(shards: &Shards<'_>, round: &mut Round) {
     }
 }
 
-/// Plans the end of cross-shard transactions that are still prepared because their `Finish` message was lost. A transaction is committed if
-/// another shard already shows one of its effects, and is aborted otherwise.
+/// Plans the end of cross-shard transactions that are still prepared because their `Finish` message was lost. A
+/// transaction is committed if another shard already shows one of its effects, and is aborted otherwise.
 pub(super) fn finish_transactions(shards: &Shards<'_>, round: &mut Round) {
     let mut transactions = BTreeMap::<_, BTreeMap<ShardId, Vec<&Prepared>>>::new();
     for ledger in shards.all() {

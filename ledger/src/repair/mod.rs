@@ -4,9 +4,10 @@
 //! copy ──begin_generation──► closed ──rounds of steps──► Open ──► sells again
 //! ```
 //!
-//! A closed shard sells nothing, and has no deadlines, messages, payment calls or emails. The other shards keep selling and never roll
-//! back. [`next_round`] compares all shards and the provider's payments, and returns the [`RepairStep`]s that remove the first kind of
-//! contradiction. It keeps no state, so a new leader continues a repair by calling it again.
+//! A closed shard sells nothing, and has no deadlines, messages, payment calls or emails. The other shards keep selling
+//! and never roll back. [`next_round`] compares all shards and the provider's payments, and returns the [`RepairStep`]s
+//! that remove the first kind of contradiction. It keeps no state, so a new leader continues a repair by calling it
+//! again.
 //!
 //! | file | content |
 //! |---|---|

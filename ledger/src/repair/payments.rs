@@ -1,5 +1,5 @@
-//! Repair of payments that began in the log entries which a shard has lost. A payment continues if the surviving copy of the shard has its
-//! order. Otherwise the money is returned to the buyer.
+//! Repair of payments that began in the log entries which a shard has lost. A payment continues if the surviving copy
+//! of the shard has its order. Otherwise the money is returned to the buyer.
 
 use probes::planted;
 
@@ -67,8 +67,8 @@ pub(super) fn compare(shards: &Shards<'_>, payments: &[ProviderPayment], round: 
     }
 }
 
-/// Whether the order's home shard already has a record of `payment`, which the payment provider has listed. The record can be a payment
-/// attempt of the order, or an entry for a payment that has matched no attempt (an unclaimed payment).
+/// Whether the order's home shard already has a record of `payment`, which the payment provider has listed. The record
+/// can be a payment attempt of the order, or an entry for a payment that has matched no attempt (an unclaimed payment).
 fn knows(home: &Ledger, payment: &ProviderPayment) -> bool {
     let attempt = |number| home.attempt(payment.order, number);
     let mut unclaimed = PaymentKind::Unclaimed.numbers().filter_map(attempt);
@@ -77,8 +77,8 @@ fn knows(home: &Ledger, payment: &ProviderPayment) -> bool {
         || unclaimed.any(|it| it.reference == payment.reference)
 }
 
-/// Adds the repair's findings about the seats of a lost order: `LostSeats` for each leg that a shard still has. If further legs may be
-/// missing, it also adds `UnknownSeats` for each event to which they could belong.
+/// Adds the repair's findings about the seats of a lost order: `LostSeats` for each leg that a shard still has. If
+/// further legs may be missing, it also adds `UnknownSeats` for each event to which they could belong.
 fn report_seats(shards: &Shards<'_>, home: &Ledger, payment: &ProviderPayment, round: &mut Round) {
     let order = payment.order;
     let keys = (0..LEGS_PER_ORDER_MAX as u8).map(|leg| LegKey { order, leg });

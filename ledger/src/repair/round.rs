@@ -10,18 +10,18 @@ use crate::ids::ShardId;
 use crate::quotas::Claimant;
 use crate::state::Ledger;
 
-/// A function that returns the registrar of a buyer or a card at an event. The registrar is the shard that records the home shard of that
-/// buyer or card.
+/// A function that returns the registrar of a buyer or a card at an event. The registrar is the shard that records the
+/// home shard of that buyer or card.
 pub type Registrar = fn(&EventPlan, Claimant) -> ShardId;
 
 type Comparison<'a> = &'a dyn Fn(&Shards<'_>, &mut Round);
 
-/// Plans the next round of corrections for a repair. The last round reopens the repaired shards. The round is empty if no shard is under
-/// repair.
+/// Plans the next round of corrections for a repair. The last round reopens the repaired shards. The round is empty if
+/// no shard is under repair.
 ///
-/// `ledgers` are the states of all shards. Each must have the catalogue's present event plans, and must have applied the steps of all
-/// earlier rounds. `payments` are the payments that the provider has authorized or captured since the surviving copies were made, except
-/// those of archived orders.
+/// `ledgers` are the states of all shards. Each must have the catalogue's present event plans, and must have applied
+/// the steps of all earlier rounds. `payments` are the payments that the provider has authorized or captured since the
+/// surviving copies were made, except those of archived orders.
 pub fn next_round(ledgers: &[&Ledger], payments: &[ProviderPayment], registrar: Registrar) -> Round {
     let shards = Shards(ledgers.iter().map(|it| (it.shard, *it)).collect());
     // Each comparison relies on the agreement that the earlier ones have reached.
@@ -48,7 +48,8 @@ pub fn next_round(ledgers: &[&Ledger], payments: &[ProviderPayment], registrar: 
     round
 }
 
-/// Plans the last round of a repair: reports the contradictions that no step can correct, and opens the repaired shards.
+/// Plans the last round of a repair: reports the contradictions that no step can correct, and opens the repaired
+/// shards.
 fn open(shards: &Shards<'_>, round: &mut Round) {
     for plan in shards.events().filter(|plan| !shards.is_complete(plan)) {
         let event = plan.event;

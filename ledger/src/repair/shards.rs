@@ -1,5 +1,5 @@
-//! The input and the result of one round of a shard repair. A round compares the ledgers of all shards, and produces findings for the
-//! operator and steps that correct the differences.
+//! The input and the result of one round of a shard repair. A round compares the ledgers of all shards, and produces
+//! findings for the operator and steps that correct the differences.
 
 use std::collections::BTreeMap;
 
@@ -12,16 +12,16 @@ use crate::orders::Order;
 use crate::seats::{Leg, LegState};
 use crate::state::Ledger;
 
-/// The result of one comparison of the shards during a repair: findings and correcting steps. The caller has to act on the findings first,
-/// and then apply the steps in order.
+/// The result of one comparison of the shards during a repair: findings and correcting steps. The caller has to act on
+/// the findings first, and then apply the steps in order.
 #[derive(Debug, Default)]
 pub struct Round {
     pub findings: Vec<Finding>,
-    /// The correcting steps, each with the shard that has to apply it. A shard rejects a step if its state has changed since the step was
-    /// planned. The next round of the repair then plans the correction again.
+    /// The correcting steps, each with the shard that has to apply it. A shard rejects a step if its state has changed
+    /// since the step was planned. The next round of the repair then plans the correction again.
     pub steps: Vec<(ShardId, RepairStep)>,
-    /// Whether messages between shards still have to be delivered before the repair can continue with its next round of comparing the
-    /// shards.
+    /// Whether messages between shards still have to be delivered before the repair can continue with its next round of
+    /// comparing the shards.
     pub waits: bool,
 }
 
@@ -48,8 +48,8 @@ impl Round {
         self.steps.push((order.home(), step));
     }
 
-    /// Adds a `LostSeats` finding to the repair's report, which says that an order has lost the seats of `leg`. Seats whose tickets the
-    /// buyer had already returned are left out.
+    /// Adds a `LostSeats` finding to the repair's report, which says that an order has lost the seats of `leg`. Seats
+    /// whose tickets the buyer had already returned are left out.
     pub(super) fn lose_seats(&mut self, leg: &Leg) {
         let (event, section) = (leg.event, leg.section);
         let seats = leg.seats.without(leg.returned);
@@ -82,8 +82,8 @@ impl<'a> Shards<'a> {
         self.get(shard).is_some_and(|it| it.closed_since.is_some())
     }
 
-    /// Whether the shards `one` and `other` may have data that contradict each other. This is possible if they are two different shards and
-    /// at least one of them is being repaired after losing log entries.
+    /// Whether the shards `one` and `other` may have data that contradict each other. This is possible if they are two
+    /// different shards and at least one of them is being repaired after losing log entries.
     pub(super) fn may_differ(&self, one: ShardId, other: ShardId) -> bool {
         one != other && (self.is_closed(one) || self.is_closed(other))
     }
@@ -122,7 +122,8 @@ impl<'a> Shards<'a> {
         legs.filter(|leg| leg.state != LegState::Releasing)
     }
 
-    /// Plans the repair steps that take seats away from an order. A paid order loses the given `tickets`. An unpaid order ends.
+    /// Plans the repair steps that take seats away from an order. A paid order loses the given `tickets`. An unpaid
+    /// order ends.
     pub(super) fn evict(&self, order: &Order, tickets: Vec<TicketId>, round: &mut Round) {
         let id = order.id;
         if order.is_paid() {
@@ -150,8 +151,8 @@ impl<'a> Shards<'a> {
     }
 }
 
-/// Detects an exchange that only one side has recorded. Returns `Some` if the order `other` was created by exchanging tickets of `order`,
-/// but `order` has no record of that exchange.
+/// Detects an exchange that only one side has recorded. Returns `Some` if the order `other` was created by exchanging
+/// tickets of `order`, but `order` has no record of that exchange.
 fn successor_of(order: &Order, other: &Order) -> Option<()> {
     let is_recorded = || order.exchanges().iter().any(|it| it.order == other.id);
     (other.exchanged_from()?.order == order.id && !is_recorded()).then_some(())

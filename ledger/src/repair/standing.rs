@@ -1,5 +1,5 @@
-//! Repair of overbooked standing areas. A shard under repair can have more orders than places, because the log entries that ended some of
-//! the orders are lost.
+//! Repair of overbooked standing areas. A shard under repair can have more orders than places, because the log entries
+//! that ended some of the orders are lost.
 
 use super::finding::Finding;
 use super::shards::{Round, Shards};
@@ -27,9 +27,9 @@ pub(super) fn compare(shards: &Shards<'_>, round: &mut Round) {
     }
 }
 
-/// Plans the corrections of a repair for standing sections that together are booked beyond their `capacity`. Unsold orders are ended,
-/// oldest first, until the rest fits. Tickets that are listed for resale are refunded if no place is left for them. If the sold tickets
-/// alone exceed the capacity, this is reported but not corrected.
+/// Plans the corrections of a repair for standing sections that together are booked beyond their `capacity`. Unsold
+/// orders are ended, oldest first, until the rest fits. Tickets that are listed for resale are refunded if no place is
+/// left for them. If the sold tickets alone exceed the capacity, this is reported but not corrected.
 fn fit(shards: &Shards<'_>, ledger: &Ledger, event: EventId, members: &[SectionNo], capacity: u32, round: &mut Round) {
     let keys = members.iter().map(|&section| SectionKey { event, section });
     let sections: Vec<_> = keys.filter_map(|key| ledger.seats.section(key)).collect();

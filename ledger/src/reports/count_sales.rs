@@ -1,7 +1,7 @@
 //! Incremental updates of each event's sales figures ([`Takings`]).
 //!
-//! The figures are derived from the paid orders and their payments, so they are recalculated when a ledger is restored. No decision of the
-//! ledger depends on them.
+//! The figures are derived from the paid orders and their payments, so they are recalculated when a ledger is restored.
+//! No decision of the ledger depends on them.
 //!
 //! They take 24 bytes for each minute and section with sales, and an invariant compares them with the orders. The read
 //! model could count them without that memory, but it lags in a rush and is missing while it is rebuilt. Pages poll the
@@ -18,7 +18,8 @@ use crate::payments::AttemptState;
 use crate::seats::SeatMask;
 use crate::state::Ledger;
 
-/// Maximum number of unsent emails that are examined when a report searches for orders whose tickets have not been emailed yet.
+/// Maximum number of unsent emails that are examined when a report searches for orders whose tickets have not been
+/// emailed yet.
 const MAILS_SCANNED_MAX: usize = 1_000;
 
 /// For each leg of an order that has valid tickets: its section, and the number and price of those tickets.
@@ -63,7 +64,8 @@ fn change(all: &mut BTreeMap<EventId, Takings>, event: EventId, change: impl FnO
 }
 
 impl Ledger {
-    /// The sales figures of an event, counted over the orders whose home is this shard. `None` if these have no tickets and no income.
+    /// The sales figures of an event, counted over the orders whose home is this shard. `None` if these have no tickets
+    /// and no income.
     pub fn takings(&self, event: EventId) -> Option<&Takings> {
         self.takings.get(&event)
     }
@@ -115,8 +117,8 @@ impl Ledger {
         Some(minute_of(payment.map_or(order.opened_at(), |payment| payment.since)))
     }
 
-    /// The orders of an event whose ticket email has not been sent yet, and that were paid before the time `before`. Times are compared in
-    /// whole minutes.
+    /// The orders of an event whose ticket email has not been sent yet, and that were paid before the time `before`.
+    /// Times are compared in whole minutes.
     pub fn tickets_not_mailed(&self, event: EventId, before: Timestamp) -> impl Iterator<Item = OrderId> + '_ {
         let due = self.mails_due_of(event).take(MAILS_SCANNED_MAX);
         let tickets = due.filter(|(_, reason)| *reason == MailReason::Tickets);
@@ -126,8 +128,8 @@ impl Ledger {
         })
     }
 
-    /// The orders of an event that still wait for the payment provider's final answer to a request made before the time `before`. Oldest
-    /// first.
+    /// The orders of an event that still wait for the payment provider's final answer to a request made before the time
+    /// `before`. Oldest first.
     pub fn orders_stuck_in_payment(&self, event: EventId, before: Timestamp) -> impl Iterator<Item = OrderId> + '_ {
         let stuck = self.all_orders_stuck_in_payment(before);
         stuck.filter(move |(of, _)| *of == event).map(|(_, id)| id)

@@ -1,5 +1,5 @@
-//! Query for the card or other payment instrument with which an order was paid. The fraud review uses it. Purchase limits per card are in
-//! `payments/instruments.rs`.
+//! Query for the card or other payment instrument with which an order was paid. The fraud review uses it. Purchase
+//! limits per card are in `payments/instruments.rs`.
 
 use crate::ids::*;
 use crate::state::Ledger;

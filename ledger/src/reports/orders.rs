@@ -7,16 +7,17 @@ use crate::slab::PART_RECORDS;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Calls `visit` for one batch of the shard's orders, in no particular order. Orders that have ended unpaid are left out. `part` is the
-    /// number of the batch. Returns `false` if there is no such batch.
+    /// Calls `visit` for one batch of the shard's orders, in no particular order. Orders that have ended unpaid are
+    /// left out. `part` is the number of the batch. Returns `false` if there is no such batch.
     ///
     /// The scan is split into batches so that the ledger can apply commands between two calls.
     pub fn visit_orders(&self, part: usize, visit: impl FnMut(&Order)) -> bool {
         self.orders.visit_part(part, visit)
     }
 
-    /// Calls `visit` for one batch of an event's orders ([`Ledger::orders_of`]). `cursor` is 0 for the first batch. Returns the cursor of
-    /// the next batch, or `None` after the last batch. Batches allow the caller to let the ledger apply commands during a long scan.
+    /// Calls `visit` for one batch of an event's orders ([`Ledger::orders_of`]). `cursor` is 0 for the first batch.
+    /// Returns the cursor of the next batch, or `None` after the last batch. Batches allow the caller to let the ledger
+    /// apply commands during a long scan.
     pub fn visit_orders_of(&self, event: EventId, cursor: u32, mut visit: impl FnMut(&Order)) -> Option<u32> {
         let mut orders = self.orders.of_event(event, cursor);
         let part = orders.by_ref().take(PART_RECORDS);
@@ -24,14 +25,15 @@ impl Ledger {
         orders.next().map(|(slot, _)| slot)
     }
 
-    /// Up to `limit` orders of cancelled events that can be cancelled or refunded now, each with its buyer and its state.
+    /// Up to `limit` orders of cancelled events that can be cancelled or refunded now, each with its buyer and its
+    /// state.
     pub fn orders_of_cancelled_events(&self, limit: usize) -> Vec<(OrderId, BuyerId, OrderPhase)> {
         let orders = self.orders_to_end().flat_map(|(_, orders)| orders);
         orders.take(limit).collect()
     }
 
-    /// All orders of cancelled events that can be cancelled or refunded now, grouped by event. [`Self::orders_of_cancelled_events`] returns
-    /// a limited number of the same orders.
+    /// All orders of cancelled events that can be cancelled or refunded now, grouped by event.
+    /// [`Self::orders_of_cancelled_events`] returns a limited number of the same orders.
     pub fn orders_to_end(
         &self,
     ) -> impl Iterator<Item = (EventId, impl Iterator<Item = (OrderId, BuyerId, OrderPhase)>)> {
@@ -43,8 +45,8 @@ impl Ledger {
         })
     }
 
-    /// Lists the seats in an event's orders that have a ticket type other than the default type. Each entry consists of the leg, the seat's
-    /// index in the leg, and the ticket type.
+    /// Lists the seats in an event's orders that have a ticket type other than the default type. Each entry consists of
+    /// the leg, the seat's index in the leg, and the ticket type.
     pub fn ticket_types_of(&self, event: EventId) -> Vec<(LegKey, u8, u8)> {
         let types = |order: &Order| {
             let legs = 0..order.legs.len();

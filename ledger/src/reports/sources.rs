@@ -1,27 +1,28 @@
-//! Counts of page visits by source, such as a tracking link or a campaign. A node's report and an event's totals in the ledger both have
-//! one row per source, and the same limits on the number of rows.
+//! Counts of page visits by source, such as a tracking link or a campaign. A node's report and an event's totals in the
+//! ledger both have one row per source, and the same limits on the number of rows.
 
 use std::hash::{Hash, Hasher};
 
 use crate::limits::{LINK_SOURCES_MAX, SOURCES_MAX};
 
-/// The name of the catch-all row in a table of page visits by source. Once the table has its maximum number of rows, visits from new
-/// sources are counted in this row.
+/// The name of the catch-all row in a table of page visits by source. Once the table has its maximum number of rows,
+/// visits from new sources are counted in this row.
 pub const OTHER_SOURCE: &str = "other";
 
 /// The visits from one source: a row of an event's totals, or of a node's report.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SourceVisits {
     pub name: String,
-    /// Whether the source is one of the organizer's tracking links. The number of rows for tracking links is limited separately, so that
-    /// other sources cannot use up those rows.
+    /// Whether the source is one of the organizer's tracking links. The number of rows for tracking links is limited
+    /// separately, so that other sources cannot use up those rows.
     pub is_link: bool,
-    /// Whether an order has come from the source. Such rows are limited separately too, because a visit needs no account.
+    /// Whether an order has come from the source. Such rows are limited separately too, because a visit needs no
+    /// account.
     pub has_orders: bool,
     /// Number of page visits from this source. It is 0 if the source is known only from an order.
     pub visits: u64,
-    /// The random id of the node's report that contains these visits. It is used to detect a report that arrives twice. In an event's
-    /// totals, this is the id of the latest report that has added visits to the row.
+    /// The random id of the node's report that contains these visits. It is used to detect a report that arrives twice.
+    /// In an event's totals, this is the id of the latest report that has added visits to the row.
     pub report: u64,
 }
 
@@ -43,8 +44,8 @@ impl Hash for SourceVisits {
 }
 
 impl SourceVisits {
-    /// Adds these visits to the row of their source in `totals`. If the source has no row and the limit of rows is reached, the visits are
-    /// counted under [`OTHER_SOURCE`].
+    /// Adds these visits to the row of their source in `totals`. If the source has no row and the limit of rows is
+    /// reached, the visits are counted under [`OTHER_SOURCE`].
     pub fn add_to(mut self, totals: &mut Vec<Self>) {
         let row_of = |name: &str| totals.iter().position(|it| it.name == name);
         let mut row = row_of(&self.name);

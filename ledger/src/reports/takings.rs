@@ -42,7 +42,8 @@ pub struct Takings {
     sold: BTreeMap<(u32, SectionNo, u8), Sold>,
     /// The number of the same tickets over all time.
     by_origin: BTreeMap<(Origin, SectionNo), u32>,
-    /// The sums by the quarter of an hour of the payment (since the Unix epoch) and by number of the sale phase. No entry is all zero.
+    /// The sums by the quarter of an hour of the payment (since the Unix epoch) and by number of the sale phase. No
+    /// entry is all zero.
     earned: BTreeMap<(u32, u8), Earned>,
     orders: u32,
 }
@@ -53,8 +54,8 @@ impl Takings {
         self.orders
     }
 
-    /// The event's sales from the given time on, grouped by the minute of their payment, oldest first. A minute and section can have
-    /// an entry for each sale phase.
+    /// The event's sales from the given time on, grouped by the minute of their payment, oldest first. A minute and
+    /// section can have an entry for each sale phase.
     pub fn sold_from(&self, from: Timestamp) -> impl Iterator<Item = (Timestamp, SectionNo, Sold)> + '_ {
         let sold = self.sold_in_phases_from(from);
         sold.map(|(at, section, _, sold)| (at, section, sold))
@@ -75,8 +76,8 @@ impl Takings {
         totals.map(|(&(origin, section), tickets)| (origin, section, *tickets))
     }
 
-    /// Tickets and income from the quarter of an hour of `from` on, oldest first. Each entry has the beginning of a quarter of an hour,
-    /// and the number of the sale phase as in [`Origin`].
+    /// Tickets and income from the quarter of an hour of `from` on, oldest first. Each entry has the beginning of a
+    /// quarter of an hour, and the number of the sale phase as in [`Origin`].
     pub fn earned_from(&self, from: Timestamp) -> impl Iterator<Item = (Timestamp, u8, Earned)> + '_ {
         let earned = self.earned.range((minute_of(from) / QUARTER_MINUTES, 0)..);
         earned.map(|(&(quarter, phase), earned)| {

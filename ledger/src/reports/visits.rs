@@ -16,8 +16,8 @@ impl Ledger {
         self.source_visits.get(&event).map_or(&[], Vec::as_slice)
     }
 
-    /// Handles [`Command::CountVisits`](crate::Command::CountVisits): adds a node's report of visits to the event's totals,
-    /// unless it is a repetition.
+    /// Handles [`Command::CountVisits`](crate::Command::CountVisits): adds a node's report of visits to the event's
+    /// totals, unless it is a repetition.
     pub(crate) fn count_visits(&mut self, event: EventId, sources: &[SourceVisits]) -> Outcome {
         if self.version < version::SOURCES {
             return Err(Rejection::VersionOld);

@@ -1,5 +1,5 @@
-//! Best-available search: the best `count` adjacent seats are chosen while the log entry is applied, so that a race between
-//! buyers cannot refuse one of them while suitable seats exist.
+//! Best-available search: the best `count` adjacent seats are chosen while the log entry is applied, so that a race
+//! between buyers cannot refuse one of them while suitable seats exist.
 //!
 //! The candidate sections are searched in the given order for:
 //!
@@ -7,12 +7,14 @@
 //! 2. any block in one row;
 //! 3. the fallbacks of `scattered.rs`: adjacent rows, one row with a gap, any seats close together.
 //!
-//! Within a section, the block nearest to the middle of the best row wins, which is the front row unless the plan says otherwise
-//! ([`Grid::best_row`](crate::events::Grid::best_row)). Of two equally near ones, the one in the row nearer to the best one wins, then
-//! further to the front, then further left. Distances are measured in half seats, and a row is as deep as two seats are wide.
+//! Within a section, the block nearest to the middle of the best row wins, which is the front row unless the plan says
+//! otherwise ([`Grid::best_row`](crate::events::Grid::best_row)). Of two equally near ones, the one in the row nearer
+//! to the best one wins, then further to the front, then further left. Distances are measured in half seats, and a row
+//! is as deep as two seats are wide.
 //!
-//! Candidates with the same price and tier are compared, so that nobody gets a back corner while the next section's front is
-//! free. Below cluster version [`SECTIONS_COMPARED`](crate::version::SECTIONS_COMPARED), the first section with a block wins.
+//! Candidates with the same price and tier are compared, so that nobody gets a back corner while the next section's
+//! front is free. Below cluster version [`SECTIONS_COMPARED`](crate::version::SECTIONS_COMPARED), the first section
+//! with a block wins.
 //!
 //! Accessible seats are kept for those who need them: a search without `accessible` takes them only if it
 //! would find nothing otherwise. A search with `accessible` takes one of them and ordinary seats beside it
@@ -50,13 +52,13 @@ pub(super) struct Found {
     /// Index in `SeatTable::sections` of the section in which the seats were found.
     pub(super) at: u32,
     pub(super) seats: LegSeats,
-    /// Squared distance of the found seats from the best seats of the hall, measured in half seat widths; `usize::MAX` for seats that are
-    /// not side by side.
+    /// Squared distance of the found seats from the best seats of the hall, measured in half seat widths; `usize::MAX`
+    /// for seats that are not side by side.
     pub(super) distance: usize,
 }
 
-/// Finds the best `count` seats in the candidate sections. If `are_compared` is set, the best seats among all sections of the same price
-/// and tier are chosen. Otherwise the first section that has enough adjacent seats is chosen.
+/// Finds the best `count` seats in the candidate sections. If `are_compared` is set, the best seats among all sections
+/// of the same price and tier are chosen. Otherwise the first section that has enough adjacent seats is chosen.
 pub(super) fn best<'a>(
     candidates: impl Iterator<Item = (u32, &'a Section)> + Clone,
     count: u8,
@@ -104,8 +106,8 @@ pub(super) fn best<'a>(
     Err(Rejection::NotEnoughSeats { left: left as u32 })
 }
 
-/// Number of available seats in a section. If `accessible` is set and the section has no available wheelchair-accessible seat, the result
-/// is 0.
+/// Number of available seats in a section. If `accessible` is set and the section has no available
+/// wheelchair-accessible seat, the result is 0.
 fn left(section: &Section, accessible: bool) -> usize {
     let available = section.counts().available as usize;
     if !accessible {
@@ -127,9 +129,9 @@ struct BlockSearch {
 }
 
 impl BlockSearch {
-    /// Finds adjacent seats in the first candidate section that has enough of them. If `are_compared` is set, the following sections of the
-    /// same tier and price are searched too, and the seats nearest to the hall's best seats are chosen. `candidates` must be sorted with
-    /// the best section first.
+    /// Finds adjacent seats in the first candidate section that has enough of them. If `are_compared` is set, the
+    /// following sections of the same tier and price are searched too, and the seats nearest to the hall's best seats
+    /// are chosen. `candidates` must be sorted with the best section first.
     fn best_section<'a>(
         self,
         candidates: impl Iterator<Item = (u32, &'a Section)>,
@@ -151,8 +153,8 @@ impl BlockSearch {
         best.map(|(_, found)| found)
     }
 
-    /// Finds the adjacent available seats that are nearest to the best position in one section. Returns their distance from that position,
-    /// and the seats. Returns `None` if there are no such seats at a distance below `to_beat`.
+    /// Finds the adjacent available seats that are nearest to the best position in one section. Returns their distance
+    /// from that position, and the seats. Returns `None` if there are no such seats at a distance below `to_beat`.
     fn in_section(self, section: &Section, to_beat: usize) -> Option<(usize, LegSeats)> {
         let Some(seated) = section.seated() else {
             // Standing places are all alike, and none of them is accessible.
@@ -168,8 +170,9 @@ impl BlockSearch {
         Some((distance, LegSeats::Numbered(seats)))
     }
 
-    /// Finds the block of adjacent available seats that is nearest to the middle of the section's best row. Returns the block's distance
-    /// from that point, its row and its first column. Returns `None` if no block has a distance below `to_beat`.
+    /// Finds the block of adjacent available seats that is nearest to the middle of the section's best row. Returns the
+    /// block's distance from that point, its row and its first column. Returns `None` if no block has a distance below
+    /// `to_beat`.
     fn in_rows(self, seated: &Seated, mut to_beat: usize) -> Option<(usize, usize, usize)> {
         let free = &seated.free;
         // Twice the column at which a block of `count` is exactly in the middle.
@@ -221,8 +224,8 @@ impl<'a> RowSearch<'a> {
         }
     }
 
-    /// The 64-bit word `i` of a bitmap of the columns at which a suitable block of `count` adjacent seats starts. A block is suitable if
-    /// its seats are available and satisfy the search's filter for accessible seats.
+    /// The 64-bit word `i` of a bitmap of the columns at which a suitable block of `count` adjacent seats starts. A
+    /// block is suitable if its seats are available and satisfy the search's filter for accessible seats.
     #[inline]
     fn starts(&self, i: usize, count: usize, allow_orphans: bool) -> u64 {
         let starts = self.eligible.blocks(i, count, allow_orphans);
@@ -275,8 +278,9 @@ mod tests {
         section_with(picture, 0, 0, 1)
     }
 
-    /// Builds a test section from `picture`, which has one word per row and one character per seat, as for the helper `section`. The other
-    /// arguments set the section's best row, its distance behind the frontmost section, and its price.
+    /// Builds a test section from `picture`, which has one word per row and one character per seat, as for the helper
+    /// `section`. The other arguments set the section's best row, its distance behind the frontmost section, and its
+    /// price.
     fn section_with(picture: &str, best_row: u16, behind: u16, price: u64) -> Section {
         let rows: Vec<&str> = picture.split_whitespace().collect();
         let marks: Vec<char> = rows.concat().chars().collect();
@@ -466,9 +470,9 @@ mod tests {
         }
     }
 
-    /// Reference implementation of the seat search, which tries every block of `count` adjacent seats. Returns the first seat of the best
-    /// block, or `None` if there is no block. With `accessible`, a block must have exactly one accessible seat; otherwise it must have
-    /// none.
+    /// Reference implementation of the seat search, which tries every block of `count` adjacent seats. Returns the
+    /// first seat of the best block, or `None` if there is no block. With `accessible`, a block must have exactly one
+    /// accessible seat; otherwise it must have none.
     fn first_seat_by_rules(lines: &[String], count: usize, accessible: bool) -> Option<usize> {
         let width = lines[0].len();
         let mut all = Vec::new();

@@ -1,7 +1,8 @@
 //! Map of the cells of a section's grid that have a seat.
 //!
-//! A seat takes four bytes, and in a section with curved rows a third of the cells can be without one. So such a section stores
-//! its seats without gaps, and this index finds the seat of a cell. It takes a bit and a half for each cell.
+//! A seat takes four bytes, and in a section with curved rows a third of the cells can be without one. So such a
+//! section stores its seats without gaps, and this index finds the seat of a cell. It takes a bit and a half for each
+//! cell.
 
 use crate::events::Grid;
 use crate::ids::SeatNo;
@@ -38,8 +39,8 @@ impl Cells {
         Some(Self { words, before })
     }
 
-    /// Converts a cell of a section's grid into an index in the section's list of seats. That list omits the cells without a seat, and for
-    /// these the result is `None`.
+    /// Converts a cell of a section's grid into an index in the section's list of seats. That list omits the cells
+    /// without a seat, and for these the result is `None`.
     pub(super) fn seat(&self, cell: SeatNo) -> Option<usize> {
         let (word, bit) = (usize::from(cell.0) / 64, cell.0 % 64);
         let bits = *self.words.get(word)?;
@@ -57,8 +58,8 @@ impl Cells {
 mod tests {
     use super::*;
 
-    /// Checks that a grid's seats get consecutive indexes, which skip the cells without a seat. For random grids, each seat's index must
-    /// equal the number of seats before it.
+    /// Checks that a grid's seats get consecutive indexes, which skip the cells without a seat. For random grids, each
+    /// seat's index must equal the number of seats before it.
     #[test]
     fn each_seat_has_the_place_that_counting_gives_it() {
         let mut random = 5u64;

@@ -1,8 +1,8 @@
 //! Claims of holds on standing tickets that are listed for resale.
 //!
-//! A sale phase may be limited to a percentage of a section's places. Once that limit is reached, a buyer can still get a place by buying a
-//! ticket that is listed for resale. The buyer's hold then claims one listing for each place beyond the limit. When the hold is sold, one
-//! listed ticket becomes void for each claim.
+//! A sale phase may be limited to a percentage of a section's places. Once that limit is reached, a buyer can still get
+//! a place by buying a ticket that is listed for resale. The buyer's hold then claims one listing for each place beyond
+//! the limit. When the hold is sold, one listed ticket becomes void for each claim.
 //!
 //! A claim ends with its hold. If other holds take over the places, they also take over the claims.
 
@@ -12,17 +12,17 @@ use super::{LegRecord, SeatTable};
 use crate::ids::{LegKey, OrderId, SectionKey};
 use crate::slab::Keyed;
 
-/// Number of resale listings that each held leg has claimed, by section and leg. The sale of the leg voids that many listed tickets. Counts
-/// of 0 are not stored.
+/// Number of resale listings that each held leg has claimed, by section and leg. The sale of the leg voids that many
+/// listed tickets. Counts of 0 are not stored.
 pub(super) type Claims = BTreeMap<(SectionKey, LegKey), u8>;
 
-/// Listing claims that are being moved from one set of held legs to another, as a count for each section. A listing claim is a hold's right
-/// to a standing place that is listed for resale.
+/// Listing claims that are being moved from one set of held legs to another, as a count for each section. A listing
+/// claim is a hold's right to a standing place that is listed for resale.
 pub(crate) type TakenClaims = BTreeMap<SectionKey, u8>;
 
 impl SeatTable {
-    /// Number of a section's resale listings that held legs have claimed. It can exceed the number of listings if a listed ticket was
-    /// refunded meanwhile.
+    /// Number of a section's resale listings that held legs have claimed. It can exceed the number of listings if a
+    /// listed ticket was refunded meanwhile.
     pub(super) fn claimed_in(&self, section: SectionKey) -> u32 {
         let (order, leg) = (OrderId(0), 0);
         let later = self.claims.range((section, LegKey { order, leg })..);
@@ -51,8 +51,9 @@ impl SeatTable {
 
     /// Removes claims of holds on a section's resale listings until there are no more claims than listings.
     ///
-    /// A claim means that selling the hold voids one listed ticket. If a listed ticket is refunded first, the hold can use the freed place
-    /// and no longer needs its claim. A leftover claim would wrongly void a ticket that is listed later.
+    /// A claim means that selling the hold voids one listed ticket. If a listed ticket is refunded first, the hold can
+    /// use the freed place and no longer needs its claim. A leftover claim would wrongly void a ticket that is listed
+    /// later.
     pub(super) fn end_stale_claims(&mut self, section: SectionKey) {
         let mut left = self.on_sale.count(section);
         if self.claimed_in(section) <= left {
@@ -91,9 +92,9 @@ impl SeatTable {
         taken
     }
 
-    /// Gives new legs the claims on resale listings that [`Self::take_claims`] has removed from earlier legs. A claim is a hold's right to
-    /// a standing place that is listed for resale. Each leg gets only claims for its own section, and at most one for each place that it
-    /// holds. Claims that are left over are dropped.
+    /// Gives new legs the claims on resale listings that [`Self::take_claims`] has removed from earlier legs. A claim
+    /// is a hold's right to a standing place that is listed for resale. Each leg gets only claims for its own section,
+    /// and at most one for each place that it holds. Claims that are left over are dropped.
     pub(crate) fn give_claims(&mut self, mut claims: TakenClaims, legs: impl IntoIterator<Item = LegKey>) {
         if claims.is_empty() {
             return;

@@ -1,7 +1,8 @@
 //! Record of the legs that have ended, so that a late `HoldLeg` request cannot hold seats for them again.
 //!
-//! A leg is remembered until every hold that was requested for it would have expired. At most [`ENDED_LEGS_MAX`] legs are remembered.
-//! Forgetting a leg too early does no lasting harm: a late hold ends at its own deadline, and the home shard releases it again.
+//! A leg is remembered until every hold that was requested for it would have expired. At most [`ENDED_LEGS_MAX`] legs
+//! are remembered. Forgetting a leg too early does no lasting harm: a late hold ends at its own deadline, and the home
+//! shard releases it again.
 
 use std::collections::BTreeSet;
 
@@ -17,14 +18,16 @@ pub(super) struct EndedLegs {
 }
 
 impl EndedLegs {
-    /// Maximum number of outdated records of ended legs that are removed whenever a new record is added. The limit keeps each command fast.
+    /// Maximum number of outdated records of ended legs that are removed whenever a new record is added. The limit
+    /// keeps each command fast.
     const PRUNED_PER_INSERT_MAX: usize = 4;
 
     pub(super) fn contains(&self, leg: LegKey) -> bool {
         !self.until.is_empty() && self.until.contains(&leg)
     }
 
-    /// Remembers until the time `until` that `leg` has ended. If the leg is already remembered until a later time, the later time is kept.
+    /// Remembers until the time `until` that `leg` has ended. If the leg is already remembered until a later time, the
+    /// later time is kept.
     pub(super) fn insert(&mut self, leg: LegKey, until: Timestamp, now: Timestamp) {
         if let Some(before) = self.until.get(&leg).copied() {
             if before >= until {

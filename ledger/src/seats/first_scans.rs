@@ -1,5 +1,5 @@
-//! Compact storage for the first scan of each ticket, in 20 bytes per scan. First scans are stored separately from later scans, because
-//! most tickets are scanned only once.
+//! Compact storage for the first scan of each ticket, in 20 bytes per scan. First scans are stored separately from
+//! later scans, because most tickets are scanned only once.
 
 use crate::scan::{DoorNo, Movement, RecordedScan, ScanId};
 
@@ -9,7 +9,8 @@ pub(super) struct FirstScan {
     pub(super) leg: u32,
     pub(super) ordinal: u8,
     door: u8,
-    /// The kind of the scan (such as entry or exit), encoded as a number. The flag [`UNDONE`] is added if the scan was undone.
+    /// The kind of the scan (such as entry or exit), encoded as a number. The flag [`UNDONE`] is added if the scan was
+    /// undone.
     movement: u8,
     at_s: u32,
     /// The id of the scan. It is split into two `u32` values, so that the struct needs no padding for alignment.
@@ -45,8 +46,8 @@ impl FirstScan {
     }
 }
 
-/// Storage for the first scan of each ticket. Each record is addressed by a number. Records are allocated in chunks, so that little memory
-/// is allocated but unused.
+/// Storage for the first scan of each ticket. Each record is addressed by a number. Records are allocated in chunks, so
+/// that little memory is allocated but unused.
 #[derive(Clone, Debug, Default)]
 pub(super) struct FirstScans {
     chunks: Vec<Vec<FirstScan>>,

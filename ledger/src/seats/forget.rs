@@ -1,4 +1,5 @@
-//! Removal of the legs and tickets of an event that leaves the shard. Its seats are not freed, so the feed reports nothing.
+//! Removal of the legs and tickets of an event that leaves the shard. Its seats are not freed, so the feed reports
+//! nothing.
 
 use super::seat::LegNo;
 use super::{SeatTable, TicketTable, Tickets};
@@ -7,7 +8,8 @@ use crate::ids::EventId;
 use crate::slab::Keyed;
 
 impl SeatTable {
-    /// Removes the legs and tickets of an event without freeing their seats. The caller must then call [`SeatTable::remove_event`].
+    /// Removes the legs and tickets of an event without freeing their seats. The caller must then call
+    /// [`SeatTable::remove_event`].
     pub(crate) fn forget_sales(&mut self, event: EventId, table: &mut TicketTable, due: &mut DueIndex) {
         let tickets = Tickets { table, seats: self }.sorted_of(event);
         for ticket in tickets {

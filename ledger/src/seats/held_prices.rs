@@ -1,7 +1,8 @@
-//! Prices of legs that were held before the organizer corrected a section's price. A leg keeps the price at which it was held.
+//! Prices of legs that were held before the organizer corrected a section's price. A leg keeps the price at which it
+//! was held.
 //!
-//! The buyer and the order's home shard learn the price from separate answers to the same hold request. Both answers must state the same
-//! price, even if the correction happens between them.
+//! The buyer and the order's home shard learn the price from separate answers to the same hold request. Both answers
+//! must state the same price, even if the correction happens between them.
 
 use super::SeatTable;
 use super::legs::{LegRecord, LegState};
@@ -16,10 +17,11 @@ impl SeatTable {
         held.unwrap_or_else(|| self.sections[leg.section as usize].price())
     }
 
-    /// Records the present price of each unsold leg before the corrected `plan` changes the prices of the sections. Example: a leg that was
-    /// held at €50 stays at €50 if the price of its section rises to €60.
+    /// Records the present price of each unsold leg before the corrected `plan` changes the prices of the sections.
+    /// Example: a leg that was held at €50 stays at €50 if the price of its section rises to €60.
     ///
-    /// The recorded price is used only to answer a repeated hold request, so no record is added for a leg that is already sold.
+    /// The recorded price is used only to answer a repeated hold request, so no record is added for a leg that is
+    /// already sold.
     pub(super) fn keep_held_prices(&mut self, plan: &EventPlan) {
         let legs = self.leg_numbers(plan.event).map(|no| self.legs.get(no));
         let prices = legs.filter_map(|leg| {

@@ -30,8 +30,8 @@ impl SeatTable {
     ///
     /// Repeating the request returns the same answer for as long as the leg has its seats.
     ///
-    /// `home_is_elsewhere` is set if another shard decides the order. This shard then ends the hold by itself if no release has arrived
-    /// long after the deadline. `version` is the cluster version whose rules apply.
+    /// `home_is_elsewhere` is set if another shard decides the order. This shard then ends the hold by itself if no
+    /// release has arrived long after the deadline. `version` is the cluster version whose rules apply.
     pub fn hold(
         &mut self,
         hold: &HoldLeg,
@@ -43,8 +43,8 @@ impl SeatTable {
         self.hold_below(ALL_PERCENT, hold, now, due, home_is_elsewhere, version)
     }
 
-    /// Holds a leg's seats like [`Self::hold`], but refuses if more than `ceiling_percent` percent of the section's places would then have
-    /// a hold or a valid ticket.
+    /// Holds a leg's seats like [`Self::hold`], but refuses if more than `ceiling_percent` percent of the section's
+    /// places would then have a hold or a valid ticket.
     pub(crate) fn hold_below(
         &mut self,
         ceiling_percent: u8,
@@ -98,8 +98,8 @@ impl SeatTable {
         Ok(self.view(&record).held())
     }
 
-    /// Pins a leg's hold because its payment starts, so that the hold no longer ends at its deadline. The hold must still be live, and its
-    /// number must be `generation`.
+    /// Pins a leg's hold because its payment starts, so that the hold no longer ends at its deadline. The hold must
+    /// still be live, and its number must be `generation`.
     pub fn pin(
         &mut self,
         leg: LegKey,
@@ -147,8 +147,8 @@ impl SeatTable {
         }
     }
 
-    /// Extends a leg's hold to the deadline `until`, to make up for the time lost in an outage. Does nothing if the hold's deadline is
-    /// already later.
+    /// Extends a leg's hold to the deadline `until`, to make up for the time lost in an outage. Does nothing if the
+    /// hold's deadline is already later.
     pub fn extend(&mut self, leg: LegKey, until: Timestamp, due: &mut DueIndex) {
         let Some(no) = self.legs.find(leg) else {
             return;
@@ -164,8 +164,8 @@ impl SeatTable {
         }
     }
 
-    /// Sells a pinned leg and issues its tickets. A leg that is held but not pinned is refused, because an order is only completed after
-    /// all of its legs have been pinned for the payment.
+    /// Sells a pinned leg and issues its tickets. A leg that is held but not pinned is refused, because an order is
+    /// only completed after all of its legs have been pinned for the payment.
     pub fn sell(
         &mut self,
         leg: LegKey,
@@ -189,8 +189,8 @@ impl SeatTable {
         }
     }
 
-    /// Frees the seats of a leg whose order has ended, and returns whether the leg had any seats. The leg is remembered, so that it never
-    /// holds seats again.
+    /// Frees the seats of a leg whose order has ended, and returns whether the leg had any seats. The leg is
+    /// remembered, so that it never holds seats again.
     ///
     /// If the leg was sold, its tickets become void. If it was not sold, its seats become available after a delay; see
     /// [`Self::release_unsold`].
@@ -229,8 +229,9 @@ impl SeatTable {
 
     /// Frees the seats of an unsold leg, and returns whether any seats were freed.
     ///
-    /// The leg is not recorded as ended, so the seat table would not refuse a late hold request for it. Use this function only if this
-    /// shard is the order's home, because the order's own record then shows that the order has ended.
+    /// The leg is not recorded as ended, so the seat table would not refuse a late hold request for it. Use this
+    /// function only if this shard is the order's home, because the order's own record then shows that the order has
+    /// ended.
     pub fn undo_hold(&mut self, leg: LegKey, now: Timestamp, due: &mut DueIndex) -> bool {
         match self.legs.find(leg) {
             Some(no) if self.legs.get(no).state != LegState::Sold => {
@@ -257,8 +258,8 @@ impl SeatTable {
         true
     }
 
-    /// Checks that the leg indexes `legs` of `order` are unused: no such leg has seats, and none is recorded as ended. The check can fail
-    /// if a new order reuses the id of an old order that the shard has already deleted.
+    /// Checks that the leg indexes `legs` of `order` are unused: no such leg has seats, and none is recorded as ended.
+    /// The check can fail if a new order reuses the id of an old order that the shard has already deleted.
     pub(crate) fn check_unused(&self, order: OrderId, legs: Range<usize>) -> Result<(), Rejection> {
         let mut keys = legs.map(|leg| LegKey { order, leg: leg as u8 });
         if keys.any(|key| self.legs.find(key).is_some() || self.ended.contains(key)) {
@@ -327,8 +328,9 @@ impl SeatTable {
         }
     }
 
-    /// Searches `sections` for the best `count` available seats, without holding them. Returns their price zone (tier), their price, and
-    /// their distance from the hall's best seats in half seat widths. Returns `None` if the search finds no seats.
+    /// Searches `sections` for the best `count` available seats, without holding them. Returns their price zone (tier),
+    /// their price, and their distance from the hall's best seats in half seat widths. Returns `None` if the search
+    /// finds no seats.
     pub fn best_free(
         &self,
         event: EventId,
@@ -361,8 +363,8 @@ impl SeatTable {
         self.changes.push(change_of(record, seats, key, from, to));
     }
 
-    /// Changes the status of a leg's `seats` from `from` to `to`, and returns the key of their section. Also schedules a report of the
-    /// number of remaining tickets to the event's waiting room.
+    /// Changes the status of a leg's `seats` from `from` to `to`, and returns the key of their section. Also schedules
+    /// a report of the number of remaining tickets to the event's waiting room.
     #[expect(clippy::too_many_arguments, reason = "two statuses, and what they are about")]
     pub(super) fn change_status(
         &mut self,
@@ -421,8 +423,8 @@ impl SeatTable {
         (0..record.seats.count() as u8).map(|ordinal| self.ticket(record, ordinal))
     }
 
-    /// Finds the sold leg that contains `ticket`, and returns the leg's number. Returns `None` if the ticket is void or its leg no longer
-    /// exists.
+    /// Finds the sold leg that contains `ticket`, and returns the leg's number. Returns `None` if the ticket is void or
+    /// its leg no longer exists.
     pub(crate) fn leg_of_ticket(&self, ticket: &Ticket) -> Option<u32> {
         let (order, leg) = (ticket.order, ticket.leg);
         let no = self.legs.find(LegKey { order, leg })?;
@@ -492,8 +494,8 @@ pub(super) fn seat_change(record: &LegRecord, seats: LegSeats, section: SectionK
     }
 }
 
-/// Checks that a request to hold seats asks for a permitted number of seats and sections. It does not check whether the seats are
-/// available.
+/// Checks that a request to hold seats asks for a permitted number of seats and sections. It does not check whether the
+/// seats are available.
 fn check_want(want: &Want) -> Result<(), Rejection> {
     let valid = match want {
         Want::Seats { seats, .. } => !seats.as_slice().is_empty(),
@@ -506,8 +508,9 @@ fn check_want(want: &Want) -> Result<(), Rejection> {
     if valid { Ok(()) } else { Err(Rejection::OrderInvalid) }
 }
 
-/// A 32-bit hash of a `HoldLeg` request, which tells a repetition from a different request for the same leg. The deadline is not hashed,
-/// because extending a hold changes it. A collision is harmless: the buyer only gets the answer for the seats that they already hold.
+/// A 32-bit hash of a `HoldLeg` request, which tells a repetition from a different request for the same leg. The
+/// deadline is not hashed, because extending a hold changes it. A collision is harmless: the buyer only gets the answer
+/// for the seats that they already hold.
 fn fingerprint(hold: &HoldLeg) -> u32 {
     fn of(hold: &HoldLeg, want: impl Hash) -> u32 {
         (fingerprint_of(&(hold.event, hold.buyer, want)) >> 32) as u32

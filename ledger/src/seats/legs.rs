@@ -1,5 +1,6 @@
-//! Storage of the legs whose seats in this shard are held, pinned or sold. The legs are kept in numbered slots and can be looked up by
-//! their key. Each taken seat stores the slot number of its leg. A leg of up to six seats needs no separate allocation.
+//! Storage of the legs whose seats in this shard are held, pinned or sold. The legs are kept in numbered slots and can
+//! be looked up by their key. Each taken seat stores the slot number of its leg. A leg of up to six seats needs no
+//! separate allocation.
 
 use super::seat::{LEGS_MAX, LegNo};
 use super::section::Section;
@@ -19,7 +20,8 @@ pub enum LegState {
     Releasing,
 }
 
-/// The stored form of a leg (the part of an order in one section). It takes 80 bytes, so that 70,000 legs of one seat each fit in 8 MiB.
+/// The stored form of a leg (the part of an order in one section). It takes 80 bytes, so that 70,000 legs of one seat
+/// each fit in 8 MiB.
 #[derive(Clone, Debug)]
 pub(super) struct LegRecord {
     pub(super) order: OrderId,

@@ -1,5 +1,5 @@
-//! Lending of held seats to an order that replaces the order which holds them. The seats are freed temporarily, so that the new order can
-//! take them within the same command.
+//! Lending of held seats to an order that replaces the order which holds them. The seats are freed temporarily, so that
+//! the new order can take them within the same command.
 
 use super::SeatTable;
 use super::holds::change_of;
@@ -13,8 +13,8 @@ use crate::outcome::LegSeats;
 use crate::seat_list::SeatList;
 use crate::stored_seats::StoredSeats;
 
-/// The data that is needed to undo `lend`, which frees held seats so that a replacing order can take them. It consists of the leg's earlier
-/// state and the seats that were taken out of the leg.
+/// The data that is needed to undo `lend`, which frees held seats so that a replacing order can take them. It consists
+/// of the leg's earlier state and the seats that were taken out of the leg.
 pub struct Lent {
     leg: LegRecord,
     seats: LegSeats,
@@ -22,9 +22,9 @@ pub struct Lent {
 }
 
 impl SeatTable {
-    /// Frees held seats of `legs`, so that a replacing order can take them. `wants` is the request of the replacing order. Numbered seats
-    /// are freed if `wants` names them. Standing places are freed up to the number that `wants` requests in the same section or capacity
-    /// pool. Returns the data that `take_back` needs to undo the change.
+    /// Frees held seats of `legs`, so that a replacing order can take them. `wants` is the request of the replacing
+    /// order. Numbered seats are freed if `wants` names them. Standing places are freed up to the number that `wants`
+    /// requests in the same section or capacity pool. Returns the data that `take_back` needs to undo the change.
     pub fn lend(&mut self, legs: &[LegKey], wants: &[LegWant], now: Timestamp, due: &mut DueIndex) -> Vec<Lent> {
         let mut all = Vec::new();
         for key in legs {
@@ -54,8 +54,8 @@ impl SeatTable {
         all
     }
 
-    /// Undoes `lend`: the original legs hold their seats again. The caller must also drop the feed's changes that were recorded since
-    /// `lend`.
+    /// Undoes `lend`: the original legs hold their seats again. The caller must also drop the feed's changes that were
+    /// recorded since `lend`.
     pub fn take_back(&mut self, lent: Vec<Lent>, now: Timestamp, due: &mut DueIndex) {
         for Lent { leg, seats, held_price } in lent {
             let key = LegKey {
@@ -76,8 +76,8 @@ impl SeatTable {
     }
 }
 
-/// Splits a leg's held seats into two groups: the seats that the new request `wants` asks for again, and the remaining seats, if any.
-/// Returns `None` if `wants` asks for none of the held seats.
+/// Splits a leg's held seats into two groups: the seats that the new request `wants` asks for again, and the remaining
+/// seats, if any. Returns `None` if `wants` asks for none of the held seats.
 fn parts(
     held: &LegSeats,
     section: SectionNo,

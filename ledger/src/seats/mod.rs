@@ -109,7 +109,8 @@ pub struct SeatTable {
     /// The index of each event in `events`.
     event_index: Table<EventId, u32>,
     sections: Vec<Section>,
-    /// Unused indexes in `events`, which removed events have left behind for reuse. `free_sections` has the unused indexes in `sections`.
+    /// Unused indexes in `events`, which removed events have left behind for reuse. `free_sections` has the unused
+    /// indexes in `sections`.
     free_events: Vec<u32>,
     free_sections: Vec<u32>,
     legs: Legs,
@@ -121,11 +122,12 @@ pub struct SeatTable {
     claims: Claims,
     ended: EndedLegs,
     generation: HoldGeneration,
-    /// The longest hold duration that any event of this shard has ever had, in milliseconds. It determines how long the shard remembers an
-    /// ended leg in order to refuse a delayed `HoldLeg` request. An older request has expired anyway.
+    /// The longest hold duration that any event of this shard has ever had, in milliseconds. It determines how long the
+    /// shard remembers an ended leg in order to refuse a delayed `HoldLeg` request. An older request has expired
+    /// anyway.
     hold_ms_longest: u64,
-    /// Seats that the present command has freed, with the index of their section. At the end of the command, those that the event's plan
-    /// does not offer for sale are blocked.
+    /// Seats that the present command has freed, with the index of their section. At the end of the command, those that
+    /// the event's plan does not offer for sale are blocked.
     unsettled: Vec<(u32, LegSeats)>,
     /// Changes that the ledger's feed has not recorded yet.
     pub(crate) changes: Vec<Change>,
@@ -138,11 +140,13 @@ struct EventSeats {
     shard: ShardId,
     /// Index in `SeatTable::sections` by section number, or [`ELSEWHERE`].
     sections: Vec<u32>,
-    /// The sum of the sections' seat counts. A place of a capacity pool counts as available once for each section that shares the pool.
+    /// The sum of the sections' seat counts. A place of a capacity pool counts as available once for each section that
+    /// shares the pool.
     counts: Counts,
     pools: Pools,
     stock: StockReporter,
-    /// Longest random delay before the seats of an unpaid order are available again; see [`EventRules::release_window_ms`].
+    /// Longest random delay before the seats of an unpaid order are available again; see
+    /// [`EventRules::release_window_ms`].
     release_window_ms: u32,
 }
 
@@ -182,7 +186,8 @@ pub struct Leg {
     /// Deadline of the hold. Without meaning for pinned and sold seats.
     pub until: Timestamp,
     pub state: LegState,
-    /// Whether the order's home is another shard. If so, this shard keeps its own timer to end the leg's hold at the deadline.
+    /// Whether the order's home is another shard. If so, this shard keeps its own timer to end the leg's hold at the
+    /// deadline.
     pub home_is_elsewhere: bool,
     /// A hash of the hold request that created the leg. It is used to recognize a repetition of that request.
     pub content: u32,
@@ -190,8 +195,8 @@ pub struct Leg {
     pub returned: SeatMask,
     /// Mask of the leg's seats whose tickets are valid and listed for resale.
     pub on_sale: SeatMask,
-    /// Number of tickets listed for resale that become void when this hold is sold. A hold claims such listings if its sale phase has too
-    /// few other standing places left.
+    /// Number of tickets listed for resale that become void when this hold is sold. A hold claims such listings if its
+    /// sale phase has too few other standing places left.
     pub claimed: u8,
 }
 
@@ -201,7 +206,8 @@ impl Leg {
         self.seats.without(self.returned.with(self.on_sale))
     }
 
-    /// Builds the answer to the `HoldLeg` request that created this leg: the held seats, their price and the hold generation.
+    /// Builds the answer to the `HoldLeg` request that created this leg: the held seats, their price and the hold
+    /// generation.
     pub fn held(&self) -> HeldLeg {
         HeldLeg {
             leg: self.key.leg,
@@ -237,7 +243,8 @@ impl SeatTable {
         event.stock.reported = Stock::from(&event.counts);
     }
 
-    /// Creates those sections of `plan` that the installed event does not have yet, and rebuilds the event's capacity pools from the plan.
+    /// Creates those sections of `plan` that the installed event does not have yet, and rebuilds the event's capacity
+    /// pools from the plan.
     fn add_sections(&mut self, plan: &EventPlan, event_at: u32) {
         let event = &mut self.events[event_at as usize];
         let numbered = (0..).map(SectionNo).zip(&plan.sections);
@@ -277,8 +284,8 @@ impl SeatTable {
         self.free_events.push(event_at);
     }
 
-    /// Updates the seat table from an event's rules: whether the remaining seats are reported to a waiting room, the delay before released
-    /// seats are on sale again, and the longest duration of a hold.
+    /// Updates the seat table from an event's rules: whether the remaining seats are reported to a waiting room, the
+    /// delay before released seats are on sale again, and the longest duration of a hold.
     pub fn set_rules(&mut self, event: EventId, rules: &EventRules) {
         self.hold_ms_longest = self.hold_ms_longest.max(rules.hold_ms);
         if let Some(event_at) = self.event_index.get(&event) {
@@ -311,8 +318,8 @@ impl SeatTable {
         }
     }
 
-    /// Number of an event's seats in this shard, by status. If sections share a capacity pool, the count of available seats can be too
-    /// high; use [`EventPlan::places_left`] instead.
+    /// Number of an event's seats in this shard, by status. If sections share a capacity pool, the count of available
+    /// seats can be too high; use [`EventPlan::places_left`] instead.
     pub fn counts(&self, event: EventId) -> Counts {
         self.event(event).map(|event| event.counts).unwrap_or_default()
     }

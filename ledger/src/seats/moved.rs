@@ -1,5 +1,5 @@
-//! Seat operations for moving sold tickets to other seats: checking the new seats, and selling them immediately. The rules for such moves
-//! are in `after_sale/move_tickets.rs`.
+//! Seat operations for moving sold tickets to other seats: checking the new seats, and selling them immediately. The
+//! rules for such moves are in `after_sale/move_tickets.rs`.
 
 use super::{SeatMask, SeatStatus, SeatTable, TicketTable};
 use crate::command::{HoldLeg, Want};
@@ -8,8 +8,8 @@ use crate::ids::*;
 use crate::outcome::{HeldLeg, LegSeats, Rejection};
 
 impl SeatTable {
-    /// Checks that sold tickets can be moved to the seats in `wants`. The tickets' old seats, `given_back`, count as available. Blocked
-    /// seats are accepted too, because the box office may sell them.
+    /// Checks that sold tickets can be moved to the seats in `wants`. The tickets' old seats, `given_back`, count as
+    /// available. Blocked seats are accepted too, because the box office may sell them.
     pub(crate) fn check_move<'a>(
         &self,
         event: EventId,

@@ -10,8 +10,8 @@ use crate::outcome::LegSeats;
 use crate::scan::RecordedScan;
 use crate::slab::Keyed;
 
-/// Threshold for choosing how to copy an event's tickets. If the event has at least `1 / LEGS_PER_LOOKUP` of the shard's legs, copying the
-/// whole ticket tables is faster than looking up each ticket.
+/// Threshold for choosing how to copy an event's tickets. If the event has at least `1 / LEGS_PER_LOOKUP` of the
+/// shard's legs, copying the whole ticket tables is faster than looking up each ticket.
 const LEGS_PER_LOOKUP: usize = 8;
 
 /// A copy of the data that is needed to list an event's tickets. The ledger is blocked only while the data is copied;

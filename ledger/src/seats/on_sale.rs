@@ -1,8 +1,8 @@
 //! Seats that are listed for resale. Their holders still have valid tickets for them.
 //!
-//! A listed seat is either available or reserved by another order. The seller's ticket stays valid until that order is paid (see
-//! `after_sale/resale.rs`). In a standing section, listed places are sold only after all other places. The exception is a hold that has
-//! claimed a listing (see `claims.rs`).
+//! A listed seat is either available or reserved by another order. The seller's ticket stays valid until that order is
+//! paid (see `after_sale/resale.rs`). In a standing section, listed places are sold only after all other places. The
+//! exception is a hold that has claimed a listing (see `claims.rs`).
 
 use std::collections::BTreeMap;
 
@@ -21,14 +21,16 @@ type TicketAt = (LegKey, u8);
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct OnSale {
-    /// The tickets that are listed for resale, by section. Each is stored with its seat, which is `None` in a standing section.
+    /// The tickets that are listed for resale, by section. Each is stored with its seat, which is `None` in a standing
+    /// section.
     by_section: BTreeMap<SectionKey, BTreeMap<TicketAt, Option<SeatNo>>>,
-    /// Index from each numbered seat to its ticket that is listed for resale. With this index, a purchase does not have to search through
-    /// all listings.
+    /// Index from each numbered seat to its ticket that is listed for resale. With this index, a purchase does not have
+    /// to search through all listings.
     by_seat: BTreeMap<(SectionKey, SeatNo), TicketAt>,
 }
 
-/// The resale listings that a purchase affects: if the purchase is completed, `count` of the listed `tickets` become void.
+/// The resale listings that a purchase affects: if the purchase is completed, `count` of the listed `tickets` become
+/// void.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Resold {
     pub tickets: Vec<Ticket>,
@@ -37,14 +39,15 @@ pub struct Resold {
 
 /// Whether places that are pinned for a payment count as sold in the calculation of a resale.
 ///
-/// A purchase of standing places uses unsold places first, and takes the rest from tickets that are listed for resale. If the event spans
-/// several shards, the pinned places of other orders must count as sold. The reason is that another shard can complete such an order
-/// without asking this shard, if no ticket was listed when the order was pinned. That order then uses unsold places, and no listed ticket.
+/// A purchase of standing places uses unsold places first, and takes the rest from tickets that are listed for resale.
+/// If the event spans several shards, the pinned places of other orders must count as sold. The reason is that another
+/// shard can complete such an order without asking this shard, if no ticket was listed when the order was pinned. That
+/// order then uses unsold places, and no listed ticket.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Pins {
     Unsold,
-    /// All standing places whose payment is in progress (pinned places) count as sold. Use this variant to calculate the resale for an
-    /// order whose own places are not pinned yet.
+    /// All standing places whose payment is in progress (pinned places) count as sold. Use this variant to calculate
+    /// the resale for an order whose own places are not pinned yet.
     Sold,
     SoldExceptOwn,
 }
@@ -163,7 +166,8 @@ impl SeatTable {
         });
     }
 
-    /// Ends a ticket's resale listing, so that its seat counts as sold again. Returns `false` if another order has taken the seat.
+    /// Ends a ticket's resale listing, so that its seat counts as sold again. Returns `false` if another order has
+    /// taken the seat.
     pub(crate) fn take_off_sale(&mut self, ticket: &Ticket, version: u16, now: Timestamp, due: &mut DueIndex) -> bool {
         let Some((record, no)) = self.sold_leg(ticket).filter(|_| self.is_on_sale(ticket)) else {
             return true;
@@ -199,8 +203,9 @@ impl SeatTable {
         true
     }
 
-    /// Removes the resale listings of the given seats of a leg, because their tickets have become void. Returns the mask of the seats that
-    /// were listed. If another order has already reserved one of these seats, that order keeps the seat.
+    /// Removes the resale listings of the given seats of a leg, because their tickets have become void. Returns the
+    /// mask of the seats that were listed. If another order has already reserved one of these seats, that order keeps
+    /// the seat.
     pub(super) fn forget_on_sale(&mut self, record: &LegRecord, seats: SeatMask) -> SeatMask {
         let on_sale = self.on_sale_of(record);
         let gone = on_sale.without(on_sale.without(seats));
@@ -218,8 +223,8 @@ impl SeatTable {
         gone
     }
 
-    /// The resale listings whose tickets become void if an unpaid order buys these seats; `None` if the purchase voids no ticket. `holder`
-    /// is the buying order, if it already holds the seats.
+    /// The resale listings whose tickets become void if an unpaid order buys these seats; `None` if the purchase voids
+    /// no ticket. `holder` is the buying order, if it already holds the seats.
     pub(crate) fn resold_by(
         &self,
         section: SectionKey,

@@ -19,8 +19,8 @@ pub struct TicketOffer {
 pub struct Resale {
     /// The end of the listing, after which the seat is no longer for sale.
     pub until: Timestamp,
-    /// The percentage of the ticket's price that the organizer keeps when the ticket is resold, in hundredths of a percent: 1,000 means 10
-    /// %.
+    /// The percentage of the ticket's price that the organizer keeps when the ticket is resold, in hundredths of a
+    /// percent: 1,000 means 10 %.
     pub kept_share: u16,
 }
 
@@ -125,7 +125,8 @@ impl<'a> Tickets<'a> {
         all.filter_map(|(ticket, own)| Some((*ticket, own.resale?)))
     }
 
-    /// The tickets that were transferred to a person, and the tickets that are offered to that person for a transfer. Sorted by id.
+    /// The tickets that were transferred to a person, and the tickets that are offered to that person for a transfer.
+    /// Sorted by id.
     pub fn handed_to(self, person: BuyerId) -> impl Iterator<Item = (Ticket, Ownership)> + 'a {
         let all = (person, TicketId(0))..=(person, TicketId(u128::MAX));
         let known = self.table.owners.by_person.range(all);

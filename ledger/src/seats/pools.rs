@@ -1,10 +1,10 @@
 //! Capacity pools: a shared maximum for the taken places of several standing sections (P1, ADR 0137).
 //!
-//! Each section's count of `available` places is lowered to what its pools allow, so a hold only has to check that count. Pools are not
-//! saved in snapshots, because they can be derived from the event's plan and the legs.
+//! Each section's count of `available` places is lowered to what its pools allow, so a hold only has to check that
+//! count. Pools are not saved in snapshots, because they can be derived from the event's plan and the legs.
 //!
-//! An organizer can lower a pool's capacity below the number of places that are already taken. Even in such an overfull pool, a command
-//! that frees places may take the same places again.
+//! An organizer can lower a pool's capacity below the number of places that are already taken. Even in such an overfull
+//! pool, a command that frees places may take the same places again.
 
 use std::collections::BTreeMap;
 
@@ -19,8 +19,8 @@ use crate::outcome::Rejection;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Pools {
     all: Vec<PoolState>,
-    /// For each section, the capacity pools to which it belongs, as indexes into `all`. The key is the section's index in
-    /// `SeatTable::sections`.
+    /// For each section, the capacity pools to which it belongs, as indexes into `all`. The key is the section's index
+    /// in `SeatTable::sections`.
     members: BTreeMap<u32, Vec<usize>>,
 }
 
@@ -31,8 +31,8 @@ struct PoolState {
 }
 
 impl Pools {
-    /// Builds the capacity pools of the sections that this shard owns in `plan`; `sections` is [`EventSeats::sections`]. The pools have no
-    /// places left until the caller calls [`SeatTable::settle_pools`].
+    /// Builds the capacity pools of the sections that this shard owns in `plan`; `sections` is
+    /// [`EventSeats::sections`]. The pools have no places left until the caller calls [`SeatTable::settle_pools`].
     pub(super) fn new(plan: &EventPlan, sections: &[u32]) -> Self {
         let (mut pools, mut indexes) = (Self::default(), BTreeMap::new());
         let owned = sections.iter().zip(&plan.sections);
@@ -58,8 +58,8 @@ impl Pools {
         self.members.get(&section_at).map_or(&[], Vec::as_slice)
     }
 
-    /// Number of places that can still be taken in a section before one of its capacity pools is `percent` % full. `None` if the section
-    /// belongs to no pool.
+    /// Number of places that can still be taken in a section before one of its capacity pools is `percent` % full.
+    /// `None` if the section belongs to no pool.
     pub(super) fn left_below(&self, section_at: u32, percent: u8) -> Option<u32> {
         let left = |PoolState { capacity, left }| left.saturating_sub(capacity - share_of(capacity, percent));
         self.of(section_at).iter().map(|it| left(self.all[*it])).min()
@@ -67,8 +67,9 @@ impl Pools {
 }
 
 impl SeatTable {
-    /// Updates the capacity pools of a section after some of its seats or standing places have changed from the status `from` to `to`.
-    /// `places` is how many have changed. Also updates how many places are available in the sections that share those pools.
+    /// Updates the capacity pools of a section after some of its seats or standing places have changed from the status
+    /// `from` to `to`. `places` is how many have changed. Also updates how many places are available in the sections
+    /// that share those pools.
     pub(super) fn change_pools(&mut self, section_at: u32, places: u32, from: SeatStatus, to: SeatStatus) {
         let event_at = self.sections[section_at as usize].event_at();
         let Pools { all, members } = &mut self.events[event_at].pools;
@@ -110,7 +111,8 @@ impl SeatTable {
         }
     }
 
-    /// Checks that the event's capacity pools have room for all places in `wants` together. The places in `given_back` count as available.
+    /// Checks that the event's capacity pools have room for all places in `wants` together. The places in `given_back`
+    /// count as available.
     pub(super) fn check_pools<'a>(
         &self,
         event: EventId,

@@ -1,7 +1,7 @@
 //! New legs that take over seats from earlier legs in a transaction across shards.
 //!
-//! Until the transaction is decided, the earlier legs keep their seats, and the new leg holds only the additional seats. The new leg's
-//! final hold generation is chosen in advance, so that it can be reported to the coordinator.
+//! Until the transaction is decided, the earlier legs keep their seats, and the new leg holds only the additional
+//! seats. The new leg's final hold generation is chosen in advance, so that it can be reported to the coordinator.
 
 use super::{LegState, SeatMask, SeatTable};
 use crate::due::DueIndex;
@@ -17,8 +17,8 @@ impl SeatTable {
         self.choose(event, want, version).map(drop)
     }
 
-    /// Returns the seats of the request `want` that have to be newly held. The other requested seats are taken over from the existing legs
-    /// in `sources`. Returns `None` if those legs supply every requested seat.
+    /// Returns the seats of the request `want` that have to be newly held. The other requested seats are taken over
+    /// from the existing legs in `sources`. Returns `None` if those legs supply every requested seat.
     pub(crate) fn missing(&self, want: &Want, sources: &[(LegKey, SeatMask)]) -> Option<Want> {
         let Some((section, wanted)) = want.named() else {
             return Some(want.clone());
@@ -52,8 +52,8 @@ impl SeatTable {
         (rest.count() > 0).then_some(rest)
     }
 
-    /// Prepares a new leg that takes over some of its seats from earlier legs. Only the additional seats, `missing`, are held now. Returns
-    /// the new leg with all of its future seats, including those that it will take over.
+    /// Prepares a new leg that takes over some of its seats from earlier legs. Only the additional seats, `missing`,
+    /// are held now. Returns the new leg with all of its future seats, including those that it will take over.
     pub(crate) fn hold_missing(
         &mut self,
         hold: &HoldLeg,
@@ -73,9 +73,9 @@ impl SeatTable {
         self.promise(hold)
     }
 
-    /// Promises a leg's seats to the shard that coordinates a transaction, without holding the seats yet. Reserves a hold generation, and
-    /// returns the description of the future hold. The request must name exact seats or a standing section; a request for the best
-    /// available seats is refused.
+    /// Promises a leg's seats to the shard that coordinates a transaction, without holding the seats yet. Reserves a
+    /// hold generation, and returns the description of the future hold. The request must name exact seats or a standing
+    /// section; a request for the best available seats is refused.
     pub(crate) fn promise(&mut self, hold: &HoldLeg) -> Result<HeldLeg, Rejection> {
         let (section, seats) = hold.want.named().ok_or(Rejection::OrderInvalid)?;
         let known = self.section(SectionKey {
@@ -98,7 +98,8 @@ impl SeatTable {
         self.leg(leg).is_some_and(|leg| leg.generation == granted.generation)
     }
 
-    /// Holds the seats that were promised to a leg in a transaction, under the hold generation that was reserved for it.
+    /// Holds the seats that were promised to a leg in a transaction, under the hold generation that was reserved for
+    /// it.
     pub(crate) fn hold_promised(
         &mut self,
         hold: &HoldLeg,

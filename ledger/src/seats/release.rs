@@ -46,7 +46,8 @@ impl SeatTable {
     }
 }
 
-/// A random delay from 0 to `window_ms` milliseconds, derived separately for each leg from the log entry's random bytes.
+/// A random delay from 0 to `window_ms` milliseconds, derived separately for each leg from the log entry's random
+/// bytes.
 fn delay_ms(leg: LegKey, entropy: &[u8; 32], window_ms: u32) -> u64 {
     let mut hash = Sha256::new();
     hash.update(entropy);

@@ -1,7 +1,7 @@
 //! Return of individual seats of a sold leg, while its other seats stay sold.
 //!
-//! A returned seat stays in the leg's list of seats, because each ticket's id is derived from its index in that list. A separate mask
-//! records which seats were returned.
+//! A returned seat stays in the leg's list of seats, because each ticket's id is derived from its index in that list. A
+//! separate mask records which seats were returned.
 
 use super::SeatTable;
 use super::holds::seat_change;

@@ -11,10 +11,11 @@ use crate::limits::{ENDED_LEG_MARGIN_MS, LEG_EXPIRY_MARGIN_MS, STOCK_REPORT_INTE
 use crate::slab::Keyed;
 
 impl SeatTable {
-    /// Adjusts the deadlines of the seat table after an operator has set the shard's clock back. This affects delayed releases of seats,
-    /// stock reports, and the times until which ended legs are remembered.
+    /// Adjusts the deadlines of the seat table after an operator has set the shard's clock back. This affects delayed
+    /// releases of seats, stock reports, and the times until which ended legs are remembered.
     ///
-    /// Holds of orders with another home shard keep their deadlines, because those deadlines were set by the other shard's clock.
+    /// Holds of orders with another home shard keep their deadlines, because those deadlines were set by the other
+    /// shard's clock.
     pub(crate) fn rewind(&mut self, rewind: Rewind, sealed: &BTreeSet<EventId>, due: &mut DueIndex) {
         let releasing = |leg: &LegRecord| (leg.state == LegState::Releasing).then(|| leg.key());
         for leg in self.legs.find_some(releasing) {

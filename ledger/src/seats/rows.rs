@@ -6,10 +6,11 @@
 
 use crate::ids::SeatNo;
 
-/// The largest party size for which each row caches the position of its best adjacent seats. Most people buy one or two seats.
+/// The largest party size for which each row caches the position of its best adjacent seats. Most people buy one or two
+/// seats.
 const KNOWN_BLOCKS: usize = 2;
-/// The maximum length of a row's seat bitmap, in 64-bit words, up to which the row caches the position of its best adjacent seats. In a
-/// longer row, updating that cache after each change of a seat would be too slow.
+/// The maximum length of a row's seat bitmap, in 64-bit words, up to which the row caches the position of its best
+/// adjacent seats. In a longer row, updating that cache after each change of a seat would be too slow.
 const KNOWN_WORDS_MAX: usize = 4;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,9 +19,9 @@ pub(super) struct FreeRows {
     words_per_row: usize,
     words: Vec<u64>,
     counts: Vec<u16>,
-    /// A cache for the search for the best seats. For each row, it has two distances from the row's center: to the nearest available seat,
-    /// and to the nearest pair of available seats. Only seats that can be taken without leaving a single seat empty count. See
-    /// [`Self::least_aside`].
+    /// A cache for the search for the best seats. For each row, it has two distances from the row's center: to the
+    /// nearest available seat, and to the nearest pair of available seats. Only seats that can be taken without leaving
+    /// a single seat empty count. See [`Self::least_aside`].
     asides: Vec<[u16; KNOWN_BLOCKS]>,
 }
 
@@ -55,23 +56,25 @@ impl FreeRows {
         usize::from(self.counts[row])
     }
 
-    /// The cached distance from the center of `row` to the nearest block of `count` adjacent available seats, in half seat widths. Blocks
-    /// that would leave a single empty seat beside them are ignored. Returns 0 if no distance is cached for this row and count.
+    /// The cached distance from the center of `row` to the nearest block of `count` adjacent available seats, in half
+    /// seat widths. Blocks that would leave a single empty seat beside them are ignored. Returns 0 if no distance is
+    /// cached for this row and count.
     #[inline]
     pub(super) fn least_aside(&self, row: usize, count: usize) -> usize {
         let known = self.asides.get(row).and_then(|row| row.get(count - 1));
         known.map_or(0, |aside| usize::from(*aside))
     }
 
-    /// Computes the distance, in half seat widths, from a row's center to the nearest `COUNT` adjacent available seats that leave no single
-    /// seat empty. `u16::MAX` if the row has no such seats.
+    /// Computes the distance, in half seat widths, from a row's center to the nearest `COUNT` adjacent available seats
+    /// that leave no single seat empty. `u16::MAX` if the row has no such seats.
     fn find_aside<const COUNT: usize>(&self, row: usize) -> u16 {
         let (row, middle) = (self.row(row), self.seats_per_row.saturating_sub(COUNT));
         let nearest = nearest_bit(row.len(), middle, |i| row.blocks(i, COUNT, false));
         nearest.map_or(u16::MAX, |start| (2 * start).abs_diff(middle) as u16)
     }
 
-    /// Marks seats as free or as taken. Pass the seats grouped by row, so that each row's cached distances are recomputed only once.
+    /// Marks seats as free or as taken. Pass the seats grouped by row, so that each row's cached distances are
+    /// recomputed only once.
     pub(super) fn set(&mut self, seats: impl IntoIterator<Item = SeatNo>, free: bool) {
         let width = self.seats_per_row as u16;
         let mut places = seats.into_iter().map(|seat| (seat.0 / width, seat.0 % width));
@@ -110,8 +113,8 @@ impl FreeRows {
     }
 }
 
-/// One row of a seat bitmap, with one bit for each seat. Seats whose bit is set in `hidden` are treated as unset, so that the seat search
-/// skips them.
+/// One row of a seat bitmap, with one bit for each seat. Seats whose bit is set in `hidden` are treated as unset, so
+/// that the seat search skips them.
 #[derive(Clone, Copy)]
 pub(super) struct Row<'a> {
     words: &'a [u64],
@@ -143,8 +146,8 @@ impl<'a> Row<'a> {
             .map_or(0, |word| word & !self.hidden.get(i).copied().unwrap_or(0))
     }
 
-    /// Returns the 64-bit word `i` of the row's bitmap after shifting the bitmap by `by` seats. In the shifted bitmap, bit `c` stands for
-    /// seat `c + by`. `by` must be between -63 and 63.
+    /// Returns the 64-bit word `i` of the row's bitmap after shifting the bitmap by `by` seats. In the shifted bitmap,
+    /// bit `c` stands for seat `c + by`. `by` must be between -63 and 63.
     pub(super) fn shifted(self, i: usize, by: i32) -> u64 {
         let i = i as isize;
         match by {
@@ -163,8 +166,8 @@ impl<'a> Row<'a> {
         (0..self.len() as isize).any(|i| self.word(i) & other.word(i) != 0)
     }
 
-    /// The 64-bit word `i` of a bitmap of the columns at which `count` adjacent free seats start. Unless `allow_orphans` is set, blocks
-    /// that would leave a single free seat beside them are excluded.
+    /// The 64-bit word `i` of a bitmap of the columns at which `count` adjacent free seats start. Unless
+    /// `allow_orphans` is set, blocks that would leave a single free seat beside them are excluded.
     #[inline(always)]
     pub(super) fn blocks(self, i: usize, count: usize, allow_orphans: bool) -> u64 {
         let starts = self.starts(i, count);
@@ -175,8 +178,8 @@ impl<'a> Row<'a> {
         }
     }
 
-    /// Finds the columns of a row at which `count` adjacent free seats start. The result is a bitmap of 64 columns, in which bit 0 stands
-    /// for column `64 * i`.
+    /// Finds the columns of a row at which `count` adjacent free seats start. The result is a bitmap of 64 columns, in
+    /// which bit 0 stands for column `64 * i`.
     #[inline]
     pub(super) fn starts(self, i: usize, count: usize) -> u64 {
         // Two runs that overlap or touch make a longer one.
@@ -189,9 +192,9 @@ impl<'a> Row<'a> {
         runs as u64
     }
 
-    /// Finds where a party of `count` adjacent seats would leave an orphan seat, which is a single available seat directly to its left or
-    /// right. The result has one bit for each of the 64 columns from column `64 * i` on. A bit is set if a party that starts at that column
-    /// would leave an orphan seat.
+    /// Finds where a party of `count` adjacent seats would leave an orphan seat, which is a single available seat
+    /// directly to its left or right. The result has one bit for each of the 64 columns from column `64 * i` on. A bit
+    /// is set if a party that starts at that column would leave an orphan seat.
     #[inline]
     fn orphaning(self, i: usize, count: usize) -> u64 {
         let around = self.around(i);
@@ -199,8 +202,8 @@ impl<'a> Row<'a> {
         ((around >> 1) & !around | after & !(after >> 1)) as u64
     }
 
-    /// A 128-bit window of the row's bitmap: the 64 seats of word `i`, the 2 seats before them and the 62 after them. Bit `c + 2` stands
-    /// for seat `c` of that word.
+    /// A 128-bit window of the row's bitmap: the 64 seats of word `i`, the 2 seats before them and the 62 after them.
+    /// Bit `c + 2` stands for seat `c` of that word.
     #[inline]
     fn around(self, i: usize) -> u128 {
         let word = |by: isize| u128::from(self.word(i as isize + by));
@@ -222,8 +225,9 @@ impl<'a> Row<'a> {
     }
 }
 
-/// Finds the set bit that is nearest to the position `twice / 2` in a bitmap of 64-bit words. If two bits are equally near, the lower bit
-/// is chosen. The position is passed doubled, because the middle of a row may lie between two seats.
+/// Finds the set bit that is nearest to the position `twice / 2` in a bitmap of 64-bit words. If two bits are equally
+/// near, the lower bit is chosen. The position is passed doubled, because the middle of a row may lie between two
+/// seats.
 #[inline]
 pub(super) fn nearest_bit(words: usize, twice: usize, word: impl Fn(usize) -> u64) -> Option<usize> {
     let below_from = twice / 2;

@@ -1,7 +1,7 @@
 //! The state of a shard's seats in snapshots, and in the digest (the hash with which replicas compare their states).
 //!
-//! A snapshot does not store the status of a seat, because the status follows from the event's plan and the legs. Restore a snapshot in
-//! this order:
+//! A snapshot does not store the status of a seat, because the status follows from the event's plan and the legs.
+//! Restore a snapshot in this order:
 //!
 //! 1. the events' plans;
 //! 2. the legs;
@@ -21,8 +21,8 @@ use crate::ids::*;
 use crate::outcome::{LegSeats, Rejection};
 use crate::stored_seats::StoredSeats;
 
-/// The data about an event's seats that a snapshot has to store because it cannot be computed from the event's plan and legs: the state of
-/// the reports to the waiting room, and the sections' revisions.
+/// The data about an event's seats that a snapshot has to store because it cannot be computed from the event's plan and
+/// legs: the state of the reports to the waiting room, and the sections' revisions.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SavedEventSeats {
     pub event: EventId,
@@ -31,15 +31,15 @@ pub struct SavedEventSeats {
     pub reported_at: Timestamp,
     /// The time at which the next report of remaining seats to the waiting room is due.
     pub due_at: Option<Timestamp>,
-    /// How many buyers have opened their first order after admission from the waiting room, and how long they took to open it. The shard
-    /// sends these figures to the waiting room with its next report of remaining seats.
+    /// How many buyers have opened their first order after admission from the waiting room, and how long they took to
+    /// open it. The shard sends these figures to the waiting room with its next report of remaining seats.
     pub first_orders: FirstOrders,
     /// Revisions of this shard's sections, by section number.
     pub revisions: Vec<u64>,
 }
 
-/// The snapshot record of a leg that was released or refused. The shard remembers the leg so that a late request cannot hold seats for it
-/// again.
+/// The snapshot record of a leg that was released or refused. The shard remembers the leg so that a late request cannot
+/// hold seats for it again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct SavedEndedLeg {
     pub leg: LegKey,
@@ -138,8 +138,8 @@ impl SeatTable {
         Ok(())
     }
 
-    /// Restores an event's stock reports and section revisions from a snapshot. It runs after the event's legs are restored, because
-    /// restoring them changes these values.
+    /// Restores an event's stock reports and section revisions from a snapshot. It runs after the event's legs are
+    /// restored, because restoring them changes these values.
     pub fn restore_event(&mut self, saved: &SavedEventSeats, due: &mut DueIndex) {
         let Some(event_at) = self.event_index.get(&saved.event).copied() else {
             return;
@@ -168,13 +168,14 @@ impl SeatTable {
         self.ended.insert(saved.leg, saved.until, Timestamp(0));
     }
 
-    /// Returns two values that a snapshot must save: the number (generation) of this shard's latest hold, and the longest hold duration in
-    /// milliseconds that any event has had.
+    /// Returns two values that a snapshot must save: the number (generation) of this shard's latest hold, and the
+    /// longest hold duration in milliseconds that any event has had.
     pub fn marks(&self) -> (HoldGeneration, u64) {
         (self.generation, self.hold_ms_longest)
     }
 
-    /// Restores from a snapshot the generation of the last hold and the longest hold duration, as returned by [`SeatTable::marks`].
+    /// Restores from a snapshot the generation of the last hold and the longest hold duration, as returned by
+    /// [`SeatTable::marks`].
     pub fn restore_marks(&mut self, generation: HoldGeneration, hold_ms_longest: u64) {
         self.generation = generation;
         self.hold_ms_longest = hold_ms_longest;

@@ -1,5 +1,5 @@
-//! Fallback seat selection for a party if no block of its size is left in one row. It is deterministic, and finds seats whenever
-//! enough are left:
+//! Fallback seat selection for a party if no block of its size is left in one row. It is deterministic, and finds seats
+//! whenever enough are left:
 //!
 //! 1. two adjacent rows with overlapping columns (the larger half may be in either row), nearest to the
 //!    middle of the best row;
@@ -154,7 +154,8 @@ impl<'a> Party<'a> {
         seat_list(seats.iter().map(|(_, seat)| *seat))
     }
 
-    /// The columns of a row's free seats that can be the anchor: the seat around which a party is placed if it cannot sit together.
+    /// The columns of a row's free seats that can be the anchor: the seat around which a party is placed if it cannot
+    /// sit together.
     fn anchors(&self, row: usize) -> impl Iterator<Item = usize> + use<'a> {
         let accessible = self.accessible(row);
         let must_be_accessible = matches!(self.filter, SeatFilter::OneAccessible | SeatFilter::SomeAccessible);
@@ -163,8 +164,8 @@ impl<'a> Party<'a> {
             .filter(move |column| !must_be_accessible || accessible.is_some_and(|marked| marked.has(*column)))
     }
 
-    /// Chooses seats for a party around one given seat (the anchor): the anchor itself and the `count - 1` available seats nearest to it.
-    /// Returns `None` unless the sum of their distances from the anchor is below `to_beat`.
+    /// Chooses seats for a party around one given seat (the anchor): the anchor itself and the `count - 1` available
+    /// seats nearest to it. Returns `None` unless the sum of their distances from the anchor is below `to_beat`.
     fn nearest_to(
         &self,
         companions: &Companions,
@@ -213,7 +214,8 @@ impl<'a> Party<'a> {
         companions
     }
 
-    /// Adds a row's free seats to `near` as candidates, from `column` outwards, until they are too far away to be among the nearest.
+    /// Adds a row's free seats to `near` as candidates, from `column` outwards, until they are too far away to be among
+    /// the nearest.
     fn offer_row(&self, near: &mut NearestSeats, columns: &[usize], row: usize, column: usize, depth: usize) {
         let middle = columns.partition_point(|other| *other < column);
         let mut left = columns[..middle].iter().rev().peekable();
@@ -236,7 +238,8 @@ impl<'a> Party<'a> {
     }
 }
 
-/// The columns of the free seats that the rest of a party can get once its first seat (the anchor) is chosen, stored row after row.
+/// The columns of the free seats that the rest of a party can get once its first seat (the anchor) is chosen, stored
+/// row after row.
 struct Companions {
     columns: Vec<usize>,
     /// For each row of seats, the index in `columns` at which the row's entries end.
@@ -250,8 +253,8 @@ impl Companions {
     }
 }
 
-/// The 64-bit word `i` of a bitmap over a row's columns. The bit of column `c` is set if `count` adjacent available seats start at column
-/// `c + offset`.
+/// The 64-bit word `i` of a bitmap over a row's columns. The bit of column `c` is set if `count` adjacent available
+/// seats start at column `c + offset`.
 fn starts_at(row: Row<'_>, i: usize, count: usize, offset: usize) -> u64 {
     (0..count).fold(u64::MAX, |starts, by| starts & row.shifted(i, (by + offset) as i32))
 }
@@ -279,13 +282,14 @@ impl NearestSeats {
         self.found[at] = (distance, seat);
     }
 
-    /// Whether the search can stop at `distance`: enough seats have been found, and none of them is further away than `distance`.
+    /// Whether the search can stop at `distance`: enough seats have been found, and none of them is further away than
+    /// `distance`.
     fn is_complete_at(&self, distance: usize) -> bool {
         self.count == self.wanted && self.found[self.count - 1].0 <= distance
     }
 
-    /// A lower bound of the sum of the party's distances from its first seat, given that all seats not yet examined are at least `distance`
-    /// away.
+    /// A lower bound of the sum of the party's distances from its first seat, given that all seats not yet examined are
+    /// at least `distance` away.
     fn sum_at_least(&self, distance: usize) -> usize {
         let seen = self.found[..self.count].iter().map(|(known, _)| (*known).min(distance));
         seen.sum::<usize>() + (self.wanted - self.count) * distance

@@ -63,8 +63,8 @@ impl Seat {
         (self.0 >> 29 >= 2).then_some(LegNo(self.0 & (LEGS_MAX - 1)))
     }
 
-    /// Changes the seat's status from `from` to `to` on behalf of `leg`. An available seat is assigned to `leg`. A seat that already
-    /// belongs to a leg must belong to `leg`.
+    /// Changes the seat's status from `from` to `to` on behalf of `leg`. An available seat is assigned to `leg`. A seat
+    /// that already belongs to a leg must belong to `leg`.
     #[inline]
     pub(super) fn transition(&mut self, from: SeatStatus, to: SeatStatus, leg: LegNo) {
         assert!(

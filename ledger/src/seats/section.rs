@@ -1,8 +1,8 @@
 //! A section: its seats, their number by status, and a revision that grows with each change, so that clients
 //! can cache a seat map.
 //!
-//! Invariant: available + held + pinned + sold + blocked = capacity. [`Section::transition`] is the only
-//! place that changes seats and counts on behalf of a leg, and [`Section::settle`] the only one that decides what is for sale.
+//! Invariant: available + held + pinned + sold + blocked = capacity. [`Section::transition`] is the only place that
+//! changes seats and counts on behalf of a leg, and [`Section::settle`] the only one that decides what is for sale.
 
 use probes::planted;
 
@@ -37,8 +37,8 @@ impl Counts {
         self.held + self.pinned + self.sold
     }
 
-    /// Number of a section's seats that can still be held before `percent` of its seats for sale are taken. Example: with 100 seats for
-    /// sale, 30 taken and a limit of 50 %, the result is 20.
+    /// Number of a section's seats that can still be held before `percent` of its seats for sale are taken. Example:
+    /// with 100 seats for sale, 30 taken and a limit of 50 %, the result is 20.
     pub fn available_below(&self, percent: u8) -> u32 {
         share_of(self.available + self.taken(), percent).saturating_sub(self.taken())
     }
@@ -69,8 +69,8 @@ impl Counts {
         self.blocked += other.blocked;
     }
 
-    /// Updates these seat counts, which are the totals of several sections, after the counts of one section have changed from `before` to
-    /// `after`.
+    /// Updates these seat counts, which are the totals of several sections, after the counts of one section have
+    /// changed from `before` to `after`.
     pub(super) fn replace(&mut self, before: &Self, after: &Self) {
         use SeatStatus::*;
         for status in [Available, Held, Pinned, Sold, Blocked] {
@@ -113,11 +113,11 @@ pub struct Section {
     tier: u16,
     /// The numbered seats; `None` in a standing section.
     seated: Option<Seated>,
-    /// The capacity of a standing section according to the event's plan. The number of taken places can exceed it if the organizer has
-    /// lowered the capacity after those places were taken.
+    /// The capacity of a standing section according to the event's plan. The number of taken places can exceed it if
+    /// the organizer has lowered the capacity after those places were taken.
     places: u32,
-    /// Number of the section's free places that cannot be sold, because a capacity pool that the section shares with other sections has too
-    /// little room. These places are not included in `counts`.
+    /// Number of the section's free places that cannot be sold, because a capacity pool that the section shares with
+    /// other sections has too little room. These places are not included in `counts`.
     withheld: u32,
     counts: Counts,
     revision: u64,
@@ -127,20 +127,21 @@ pub struct Section {
 pub(super) struct Seated {
     /// The section's seats, in the order of their cells in the grid. Cells without a seat have no entry.
     seats: Vec<Seat>,
-    /// Maps a cell of the section's grid to the index of its seat in `seats`. It is `None` if every cell has a seat, so that no mapping is
-    /// needed.
+    /// Maps a cell of the section's grid to the index of its seat in `seats`. It is `None` if every cell has a seat, so
+    /// that no mapping is needed.
     cells: Option<Cells>,
     /// A bitmap of the section's grid that marks the available seats.
     pub(super) free: FreeRows,
-    /// The seats that the event's plan excludes from the sale, sorted. If an order has one of these seats, the seat gets the status blocked
-    /// only when the order frees it.
+    /// The seats that the event's plan excludes from the sale, sorted. If an order has one of these seats, the seat
+    /// gets the status blocked only when the order frees it.
     blocked: Vec<SeatNo>,
-    /// A bitmap of the section's accessible seats, whether they are available or taken. `None` if the section has no accessible seats.
+    /// A bitmap of the section's accessible seats, whether they are available or taken. `None` if the section has no
+    /// accessible seats.
     pub(super) accessible: Option<FreeRows>,
     /// The row whose middle has the best seats; see [`Grid::best_row`].
     best_row: u16,
-    /// The distance from this section's best seats to the best seats of the frontmost section with the same price, in half seat widths. It
-    /// is used to rank seats of different sections against each other; see [`Grid::behind`].
+    /// The distance from this section's best seats to the best seats of the frontmost section with the same price, in
+    /// half seat widths. It is used to rank seats of different sections against each other; see [`Grid::behind`].
     behind: u16,
 }
 
@@ -176,8 +177,8 @@ impl Seated {
         seated
     }
 
-    /// Each row's index with its distance from the best seats, in half seat widths, nearest row first. Of two rows at the same distance,
-    /// the one nearer to the stage comes first.
+    /// Each row's index with its distance from the best seats, in half seat widths, nearest row first. Of two rows at
+    /// the same distance, the one nearer to the stage comes first.
     #[inline]
     pub(super) fn rows_from_best(&self) -> impl Iterator<Item = (usize, usize)> + use<> {
         let (best, rows) = (usize::from(self.best_row), self.free.rows());
@@ -195,8 +196,8 @@ impl Seated {
         })
     }
 
-    /// Converts a cell of the section's grid into the index of its seat in `seats`; `None` if the cell has no seat. The cell is not checked
-    /// against the size of the grid, so the index can be out of bounds.
+    /// Converts a cell of the section's grid into the index of its seat in `seats`; `None` if the cell has no seat. The
+    /// cell is not checked against the size of the grid, so the index can be out of bounds.
     #[inline]
     fn place(&self, cell: SeatNo) -> Option<usize> {
         match &self.cells {
@@ -367,8 +368,9 @@ impl Section {
         seated.is_some_and(|seated| seated.blocked.binary_search(&seat).is_ok())
     }
 
-    /// Whether seats that are freed in this section may have to be withdrawn from the sale. In a seated section, this is the case if the
-    /// plan blocks any seat. In a standing section, it is the case if the section counts more places than its planned capacity.
+    /// Whether seats that are freed in this section may have to be withdrawn from the sale. In a seated section, this
+    /// is the case if the plan blocks any seat. In a standing section, it is the case if the section counts more places
+    /// than its planned capacity.
     pub(super) fn keeps_back(&self) -> bool {
         match &self.seated {
             Some(seated) => !seated.blocked.is_empty(),
@@ -394,8 +396,8 @@ impl Section {
         self.revision += 1;
     }
 
-    /// Makes each of the given seats available or blocked, depending on whether the event's plan offers it for sale. Seats that belong to
-    /// an order are not changed.
+    /// Makes each of the given seats available or blocked, depending on whether the event's plan offers it for sale.
+    /// Seats that belong to an order are not changed.
     pub(super) fn settle(&mut self, seats: &LegSeats) {
         match seats {
             LegSeats::Numbered(seats) => self.settle_seats(seats.as_slice()),
@@ -428,8 +430,8 @@ impl Section {
         }
     }
 
-    /// Makes `seats` available, so that a leg can take them although they are not for sale. Numbered seats are unblocked. In a standing
-    /// section, the number of available places is raised to the requested number.
+    /// Makes `seats` available, so that a leg can take them although they are not for sale. Numbered seats are
+    /// unblocked. In a standing section, the number of available places is raised to the requested number.
     pub(super) fn make_room(&mut self, seats: &LegSeats) {
         match (seats, &self.seated) {
             (LegSeats::Numbered(seats), Some(seated)) if !seated.blocked.is_empty() => {
@@ -446,23 +448,23 @@ impl Section {
         }
     }
 
-    /// Recalculates a standing section's available places as its capacity minus its taken places. If more places are taken than the
-    /// capacity allows, the orders keep them, and no places are available.
+    /// Recalculates a standing section's available places as its capacity minus its taken places. If more places are
+    /// taken than the capacity allows, the orders keep them, and no places are available.
     fn settle_places(&mut self) {
         self.counts.available = self.places.saturating_sub(self.counts.taken());
         self.withheld = 0;
     }
 
-    /// Number of the section's places that no order holds or has bought. It includes places that cannot be sold now because a capacity
-    /// pool, which the section shares with other sections, has too little room.
+    /// Number of the section's places that no order holds or has bought. It includes places that cannot be sold now
+    /// because a capacity pool, which the section shares with other sections, has too little room.
     pub(crate) fn own_places_left(&self) -> u32 {
         self.counts.available + self.withheld
     }
 
     /// Caps the section's available places at `left`, the number of places that its capacity pools still allow.
     ///
-    /// The caller sets `is_settled` at the end of a command. In that case, the available places are recalculated before the cap is applied,
-    /// as the section's capacity minus its taken places.
+    /// The caller sets `is_settled` at the end of a command. In that case, the available places are recalculated before
+    /// the cap is applied, as the section's capacity minus its taken places.
     pub(super) fn limit(&mut self, left: u32, is_settled: bool) {
         let before = self.counts.available;
         if is_settled {
@@ -487,8 +489,8 @@ impl Section {
         self.seated.as_ref()?.seat(seat)
     }
 
-    /// Copies the seat statuses from `image`, which must describe a section with the same plan. The copied statuses do not record which leg
-    /// has a seat.
+    /// Copies the seat statuses from `image`, which must describe a section with the same plan. The copied statuses do
+    /// not record which leg has a seat.
     pub(super) fn copy_from(&mut self, image: &SectionImage) -> Result<(), ImageMismatch> {
         let has_seat = self.states().map(|state| state.is_some());
         if !has_seat.eq(image.states.iter().map(Option::is_some)) {

@@ -1,8 +1,8 @@
 //! Blocking of freed seats that are not for sale.
 //!
-//! A freed seat must not always return to the sale: a corrected plan may have blocked it while an order had it, or it may be reserved for
-//! the holders of a voucher. So all freed seats are checked against the plan at the end of each command, and after each message
-//! of a delivery.
+//! A freed seat must not always return to the sale: a corrected plan may have blocked it while an order had it, or it
+//! may be reserved for the holders of a voucher. So all freed seats are checked against the plan at the end of each
+//! command, and after each message of a delivery.
 
 use probes::planted;
 
@@ -14,8 +14,8 @@ use crate::outcome::LegSeats;
 use crate::seat_list::SeatList;
 
 impl SeatTable {
-    /// Updates an event's seats from a corrected plan: the prices, the blocked seats and the standing capacities. Also creates the areas
-    /// that the plan has added.
+    /// Updates an event's seats from a corrected plan: the prices, the blocked seats and the standing capacities. Also
+    /// creates the areas that the plan has added.
     pub(crate) fn correct(&mut self, plan: &EventPlan, now: Timestamp, due: &mut DueIndex) {
         self.keep_held_prices(plan);
         let Some(event_at) = self.event_index.get(&plan.event).copied() else {
@@ -33,8 +33,8 @@ impl SeatTable {
         self.schedule_stock_report(plan.event, now, due);
     }
 
-    /// Temporarily unblocks `seats`, which the event's plan excludes from the sale, so that the command that is being applied can hold
-    /// them.
+    /// Temporarily unblocks `seats`, which the event's plan excludes from the sale, so that the command that is being
+    /// applied can hold them.
     pub(crate) fn unblock(&mut self, key: SectionKey, seats: &[SeatNo]) {
         for seat in seats {
             let seat = SeatList::new(&[*seat]).expect("one seat");
@@ -42,8 +42,8 @@ impl SeatTable {
         }
     }
 
-    /// Makes `seats` available to the command that is being applied, although they are not on sale. The command can then hold numbered
-    /// seats that are blocked, or standing places in a full section.
+    /// Makes `seats` available to the command that is being applied, although they are not on sale. The command can
+    /// then hold numbered seats that are blocked, or standing places in a full section.
     pub(crate) fn make_room(&mut self, key: SectionKey, seats: &LegSeats) {
         let Some(at) = self.event(key.event).and_then(|event| event.section(key.section)) else {
             return;

@@ -1,11 +1,12 @@
-//! Places in use, and the limits that sale phases set on them (P7, ADR 0136). A phase may fill only a percentage of a section, its *share*.
+//! Places in use, and the limits that sale phases set on them (P7, ADR 0136). A phase may fill only a percentage of a
+//! section, its *share*.
 //!
-//! A place is *in use* while it has a valid ticket or a hold. A ticket that is listed for resale stays valid, although its seat has the
-//! status available. A hold *claims* a listing if selling the hold would void the listed ticket. The hold and that ticket count as one
-//! place, so a listed ticket can be bought even when the share is full.
+//! A place is *in use* while it has a valid ticket or a hold. A ticket that is listed for resale stays valid, although
+//! its seat has the status available. A hold *claims* a listing if selling the hold would void the listed ticket. The
+//! hold and that ticket count as one place, so a listed ticket can be bought even when the share is full.
 //!
-//! For a numbered seat, the hold that has the seat claims its listing. In a standing section, a hold claims listings if no other places are
-//! left in the phase's share (`claims.rs`) or in the section.
+//! For a numbered seat, the hold that has the seat claims its listing. In a standing section, a hold claims listings if
+//! no other places are left in the phase's share (`claims.rs`) or in the section.
 
 use probes::planted;
 
@@ -16,14 +17,15 @@ use crate::ids::*;
 use crate::outcome::{LegSeats, Rejection};
 use crate::version;
 
-/// How many places of a section buyers can still reserve during a sale phase that may fill only a percentage of the section.
+/// How many places of a section buyers can still reserve during a sale phase that may fill only a percentage of the
+/// section.
 #[derive(Clone, Copy)]
 struct ShareLeft {
-    /// Number of places that can still be held or sold before the section reaches the sale phase's limit. That limit is a percentage of the
-    /// section's places.
+    /// Number of places that can still be held or sold before the section reaches the sale phase's limit. That limit is
+    /// a percentage of the section's places.
     unused: u32,
-    /// Number of the section's places that are available because their tickets are listed for resale. Buyers can reserve these places even
-    /// if the sale phase has reached its limit for the section.
+    /// Number of the section's places that are available because their tickets are listed for resale. Buyers can
+    /// reserve these places even if the sale phase has reached its limit for the section.
     listed: u32,
 }
 
@@ -45,7 +47,8 @@ impl SeatTable {
         seats.iter().filter(is_unlisted).count() as u32
     }
 
-    /// Number of a standing section's resale listings that can still be removed, because no hold depends on buying the listed ticket.
+    /// Number of a standing section's resale listings that can still be removed, because no hold depends on buying the
+    /// listed ticket.
     pub(crate) fn removable_listings(&self, section: &Section, version: u16) -> u32 {
         if version >= version::LISTINGS_COUNTED {
             self.unclaimed_listings(section)
@@ -54,8 +57,8 @@ impl SeatTable {
         }
     }
 
-    /// The number of a section's resale listings that are still available to buyers. Listings that a current hold would buy are not
-    /// counted.
+    /// The number of a section's resale listings that are still available to buyers. Listings that a current hold would
+    /// buy are not counted.
     fn unclaimed_listings(&self, section: &Section) -> u32 {
         if section.seated().is_some() {
             let seats = self.seats_on_sale(section.key()).flatten();
@@ -96,9 +99,9 @@ impl SeatTable {
         }
     }
 
-    /// Chooses seats like [`Self::choose`], but for a sale phase that may fill only `percent` of the section or of its capacity pools.
-    /// Seats that are listed for resale can be chosen beyond that share. For standing places, the result also has the number of listings
-    /// that the hold must claim.
+    /// Chooses seats like [`Self::choose`], but for a sale phase that may fill only `percent` of the section or of its
+    /// capacity pools. Seats that are listed for resale can be chosen beyond that share. For standing places, the
+    /// result also has the number of listings that the hold must claim.
     pub(super) fn choose_below(
         &self,
         percent: u8,
@@ -154,11 +157,12 @@ impl SeatTable {
         })
     }
 
-    /// Builds a copy of a section for the seat search of a sale phase that may take only `unused` more places. Seats that are listed for
-    /// resale do not count against that limit.
+    /// Builds a copy of a section for the seat search of a sale phase that may take only `unused` more places. Seats
+    /// that are listed for resale do not count against that limit.
     ///
-    /// In the copy, all available listed seats stay available. Of the other available seats, only the `unused` seats whose numbers are
-    /// nearest to the first listed seat stay available. Returns `None` if no listed seat is available.
+    /// In the copy, all available listed seats stay available. Of the other available seats, only the `unused` seats
+    /// whose numbers are nearest to the first listed seat stay available. Returns `None` if no listed seat is
+    /// available.
     fn around_listings(&self, section: &Section, unused: u32) -> Option<Section> {
         let first = self.available_listings(section).min()?;
         let cells = (0..=u16::MAX).map(SeatNo).zip(section.states());

@@ -95,8 +95,8 @@ impl Fixture {
         self.seats.hold(hold, Timestamp(now), &mut self.due, true, NEWEST)
     }
 
-    /// Holds seats in a test, as if the order had this shard as its home. The seat table then sets no timer for the hold, because the
-    /// order's own deadline would end it.
+    /// Holds seats in a test, as if the order had this shard as its home. The seat table then sets no timer for the
+    /// hold, because the order's own deadline would end it.
     fn hold_for_home(&mut self, hold: &HoldLeg, now: u64) -> Result<HeldLeg, Rejection> {
         self.seats.hold(hold, Timestamp(now), &mut self.due, false, NEWEST)
     }

@@ -27,8 +27,9 @@ pub struct Ticket {
     pub leg: u8,
     /// Index of the seat in its leg.
     pub ordinal: u8,
-    /// The person who has bought the ticket. In a ticket that is read through [`Tickets::get`] or [`EventTickets`](super::EventTickets),
-    /// this field has the current holder instead, who is another person after a transfer.
+    /// The person who has bought the ticket. In a ticket that is read through [`Tickets::get`] or
+    /// [`EventTickets`](super::EventTickets), this field has the current holder instead, who is another person after a
+    /// transfer.
     pub buyer: BuyerId,
     pub section: SectionKey,
     /// The ticket's seat; `None` in a standing section.
@@ -54,34 +55,35 @@ impl Ticket {
 
 /// The index of a shard's tickets by id, with their scans, revisions and holders.
 ///
-/// All data of a valid ticket can be derived from its sold leg, so only a reference to that leg is stored, in about 10 bytes. A void ticket
-/// is stored in full, because it outlives its leg.
+/// All data of a valid ticket can be derived from its sold leg, so only a reference to that leg is stored, in about 10
+/// bytes. A void ticket is stored in full, because it outlives its leg.
 #[derive(Clone, Debug, Default)]
 pub struct TicketTable {
-    /// Index of the valid tickets, by the hash of their id. For a ticket that was never scanned, the value is the number of its sold leg.
-    /// For a scanned ticket, the value has the flag [`SCANNED`] and is the number of its first scan's record, which names the leg.
+    /// Index of the valid tickets, by the hash of their id. For a ticket that was never scanned, the value is the
+    /// number of its sold leg. For a scanned ticket, the value has the flag [`SCANNED`] and is the number of its first
+    /// scan's record, which names the leg.
     live: SlotIndex,
-    /// The void tickets. Valid tickets are computed from their sold legs when needed. That is impossible for a void ticket, so all of its
-    /// fields are stored here.
+    /// The void tickets. Valid tickets are computed from their sold legs when needed. That is impossible for a void
+    /// ticket, so all of its fields are stored here.
     other: Table<TicketId, Ticket>,
     /// An index of the void tickets: their ids, sorted by event.
     other_by_event: BTreeSet<(EventId, TicketId)>,
     first_scans: FirstScans,
-    /// The scans of each ticket that are not stored in `first_scans`, oldest first. For a valid ticket, these are all scans after the
-    /// first. For a void ticket, they are all of its scans.
+    /// The scans of each ticket that are not stored in `first_scans`, oldest first. For a valid ticket, these are all
+    /// scans after the first. For a void ticket, they are all of its scans.
     later_scans: BTreeMap<TicketId, Vec<RecordedScan>>,
     /// The revision of each ticket that has got a new code.
     revisions: BTreeMap<TicketId, u16>,
     pub(super) owners: Owners,
     pub(crate) old_codes: OldCodes,
-    /// Each person who has gained or lost a transferred ticket during the present command, together with that ticket. Transferred tickets
-    /// count towards purchase limits, so the ticket counts of these people must be reported again.
+    /// Each person who has gained or lost a transferred ticket during the present command, together with that ticket.
+    /// Transferred tickets count towards purchase limits, so the ticket counts of these people must be reported again.
     pub(crate) changed_holders: Vec<(BuyerId, TicketId)>,
 }
 
-/// A flag bit that marks a scanned ticket in `TicketTable::live`, the index of valid tickets. With the flag, the other bits of an index
-/// value identify the record of the ticket's first scan. Without the flag, the value is the number of the ticket's leg. Leg numbers are too
-/// small to set this bit.
+/// A flag bit that marks a scanned ticket in `TicketTable::live`, the index of valid tickets. With the flag, the other
+/// bits of an index value identify the record of the ticket's first scan. Without the flag, the value is the number of
+/// the ticket's leg. Leg numbers are too small to set this bit.
 const SCANNED: u32 = 1 << 31;
 const _: () = assert!(super::seat::LEGS_MAX <= SCANNED);
 
@@ -117,8 +119,8 @@ impl TicketTable {
         }
     }
 
-    /// Restores a ticket from a snapshot. If `leg` has the number of a sold leg, only an index entry that points to that leg is stored. If
-    /// `leg` is `None`, the whole ticket is stored.
+    /// Restores a ticket from a snapshot. If `leg` has the number of a sold leg, only an index entry that points to
+    /// that leg is stored. If `leg` is `None`, the whole ticket is stored.
     pub(crate) fn restore(&mut self, ticket: Ticket, leg: Option<u32>) {
         match leg {
             Some(leg) if self.number_of(&ticket, leg).is_none() => {
@@ -140,8 +142,8 @@ impl TicketTable {
         removed.is_some_and(|ticket| self.other_by_event.remove(&(ticket.section.event, id)))
     }
 
-    /// Removes a ticket together with its scans, code revisions and ownership records. `leg` is the number of the ticket's leg, or `None`
-    /// if that leg no longer exists.
+    /// Removes a ticket together with its scans, code revisions and ownership records. `leg` is the number of the
+    /// ticket's leg, or `None` if that leg no longer exists.
     pub(super) fn forget(&mut self, ticket: &Ticket, leg: Option<u32>, due: &mut DueIndex) {
         if !self.remove_other(ticket.id)
             && let Some(number) = leg.and_then(|leg| self.number_of(ticket, leg))
@@ -157,8 +159,9 @@ impl TicketTable {
         self.set_ownership(ticket.id, Ownership::default(), due);
     }
 
-    /// Looks up a valid ticket of the leg `leg` in the index `live`, and returns the stored value. The value is the leg's number or, if the
-    /// ticket was scanned, the number of its first scan with the flag [`SCANNED`]. Returns `None` if the ticket is not in the index.
+    /// Looks up a valid ticket of the leg `leg` in the index `live`, and returns the stored value. The value is the
+    /// leg's number or, if the ticket was scanned, the number of its first scan with the flag [`SCANNED`]. Returns
+    /// `None` if the ticket is not in the index.
     fn number_of(&self, ticket: &Ticket, leg: u32) -> Option<u32> {
         let hash = hash_of(&ticket.id);
         let is_scan_of_ticket = |number: u32| {
@@ -172,8 +175,9 @@ impl TicketTable {
             .or_else(|| self.live.find(hash, |number| number == leg))
     }
 
-    /// Returns the number of a ticket's leg, given the value that the index `live` stores for the ticket. For a ticket without a scan, that
-    /// value is the leg's number itself. For a scanned ticket, it refers to the record of the first scan, which contains the leg's number.
+    /// Returns the number of a ticket's leg, given the value that the index `live` stores for the ticket. For a ticket
+    /// without a scan, that value is the leg's number itself. For a scanned ticket, it refers to the record of the
+    /// first scan, which contains the leg's number.
     fn leg_of(&self, number: u32) -> u32 {
         match number & SCANNED {
             0 => number,
@@ -181,8 +185,8 @@ impl TicketTable {
         }
     }
 
-    /// Finds the number under which a ticket's first scan is stored in `first_scans`; `None` if no such scan is stored. `leg` is the number
-    /// of the sold leg that contains the ticket, or `None` if the ticket is void.
+    /// Finds the number under which a ticket's first scan is stored in `first_scans`; `None` if no such scan is stored.
+    /// `leg` is the number of the sold leg that contains the ticket, or `None` if the ticket is void.
     fn first_scan(&self, ticket: &Ticket, leg: Option<u32>) -> Option<u32> {
         let number = self.number_of(ticket, leg?)?;
         (number & SCANNED != 0).then_some(number ^ SCANNED)
@@ -202,8 +206,8 @@ impl TicketTable {
         }
     }
 
-    /// Restores the scans of a ticket from a snapshot. The limit of [`add_scan`] on the number of scans is not applied, because a void
-    /// ticket can exceed that limit by one.
+    /// Restores the scans of a ticket from a snapshot. The limit of [`add_scan`] on the number of scans is not applied,
+    /// because a void ticket can exceed that limit by one.
     pub(crate) fn restore_scans(&mut self, ticket: &Ticket, leg: Option<u32>, scans: &[RecordedScan]) {
         let Some((first, later)) = scans.split_first() else {
             return;
@@ -274,8 +278,8 @@ pub struct TicketRecord {
     pub revision: u16,
     /// The scans of the ticket, oldest first.
     pub scans: Vec<RecordedScan>,
-    /// The person to whom the ticket was transferred; `None` if the buyer still holds the ticket. The fields `holder`, `offer` and `resale`
-    /// have the same meaning as in [`Ownership`].
+    /// The person to whom the ticket was transferred; `None` if the buyer still holds the ticket. The fields `holder`,
+    /// `offer` and `resale` have the same meaning as in [`Ownership`].
     pub holder: Option<BuyerId>,
     pub offer: Option<TicketOffer>,
     pub resale: Option<Resale>,
@@ -309,8 +313,8 @@ impl Tickets<'_> {
         })
     }
 
-    /// Finds a ticket by its id, and returns it as it was at the time of sale. The result names the original buyer, even if the ticket has
-    /// since been transferred to another person.
+    /// Finds a ticket by its id, and returns it as it was at the time of sale. The result names the original buyer,
+    /// even if the ticket has since been transferred to another person.
     pub(crate) fn sold(&self, id: TicketId) -> Option<Ticket> {
         if let Some(ticket) = self.table.other.get(&id) {
             return Some(*ticket);
@@ -342,8 +346,8 @@ impl Tickets<'_> {
         all.map(|(ticket, revision)| (*ticket, *revision))
     }
 
-    /// Returns a record for each ticket that has been scanned, given a new code, offered for transfer, transferred or listed for resale.
-    /// The records are sorted by ticket id on each call.
+    /// Returns a record for each ticket that has been scanned, given a new code, offered for transfer, transferred or
+    /// listed for resale. The records are sorted by ticket id on each call.
     pub fn records(&self) -> Vec<TicketRecord> {
         let table = self.table;
         if table.first_scans.is_unused()
@@ -399,7 +403,8 @@ impl Tickets<'_> {
         all
     }
 
-    /// Returns the tickets of an event, sorted by id. Each ticket names the buyer of its order. Each call sorts the tickets again.
+    /// Returns the tickets of an event, sorted by id. Each ticket names the buyer of its order. Each call sorts the
+    /// tickets again.
     pub(crate) fn sorted_of(&self, event: EventId) -> Vec<Ticket> {
         let mut all = self.table.void_of(event);
         for LegNo(leg) in self.seats.leg_numbers(event) {

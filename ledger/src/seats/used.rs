@@ -1,5 +1,5 @@
-//! Query for how a leg's tickets were used: whether they were scanned for entry or transferred to another person. Only the fraud
-//! review needs the result; the ledger bases no decision on it.
+//! Query for how a leg's tickets were used: whether they were scanned for entry or transferred to another person. Only
+//! the fraud review needs the result; the ledger bases no decision on it.
 
 use super::legs::LegState;
 use super::tickets::{TicketState, Tickets};

@@ -7,8 +7,8 @@ use crate::events::EventPlan;
 use crate::ids::*;
 use crate::state::Ledger;
 
-/// A read-only view of an event's seats in one shard. It can be backed by a ledger or by a [`SeatsCopy`]. It has no methods for legs or
-/// tickets, because a copy does not contain them.
+/// A read-only view of an event's seats in one shard. It can be backed by a ledger or by a [`SeatsCopy`]. It has no
+/// methods for legs or tickets, because a copy does not contain them.
 #[derive(Clone, Copy)]
 pub struct SeatsView<'a> {
     table: &'a SeatTable,
@@ -16,7 +16,8 @@ pub struct SeatsView<'a> {
     standby_sections: &'a [SectionNo],
 }
 
-/// The data that updates one section in a copy of an event's seats: everything that can change while the plan stays the same.
+/// The data that updates one section in a copy of an event's seats: everything that can change while the plan stays the
+/// same.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SectionImage {
     pub section: SectionNo,
@@ -37,8 +38,8 @@ pub struct SeatsCopy {
     pub standby_sections: Vec<SectionNo>,
 }
 
-/// The error for an update that does not fit a copy of an event's seats, because the update and the copy are based on different plans of
-/// the event.
+/// The error for an update that does not fit a copy of an event's seats, because the update and the copy are based on
+/// different plans of the event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ImageMismatch;
 
@@ -65,13 +66,15 @@ impl<'a> SeatsView<'a> {
         self.table.section(self.key(section))
     }
 
-    /// Finds the best `count` available seats in `sections`, without holding them. Returns their tier, their price, and their distance from
-    /// the hall's best seats in half seat widths; `None` if no suitable seats are available. See [`SeatTable::best_free`].
+    /// Finds the best `count` available seats in `sections`, without holding them. Returns their tier, their price, and
+    /// their distance from the hall's best seats in half seat widths; `None` if no suitable seats are available. See
+    /// [`SeatTable::best_free`].
     pub fn best_free(self, sections: &[SectionNo], count: u8, accessible: bool) -> Option<(u16, Money, usize)> {
         self.table.best_free(self.event, sections, count, accessible)
     }
 
-    /// The seats of a section that are listed for resale; `None` for each standing place. See [`SeatTable::seats_on_sale`].
+    /// The seats of a section that are listed for resale; `None` for each standing place. See
+    /// [`SeatTable::seats_on_sale`].
     pub fn seats_on_sale(self, section: SectionNo) -> impl Iterator<Item = Option<SeatNo>> + 'a {
         self.table.seats_on_sale(self.key(section))
     }
@@ -81,7 +84,8 @@ impl<'a> SeatsView<'a> {
         self.table.places_in_use(section)
     }
 
-    /// The sections whose available seats are reserved for people on the waiting list, according to the event's rules in this shard.
+    /// The sections whose available seats are reserved for people on the waiting list, according to the event's rules
+    /// in this shard.
     pub fn standby_sections(self) -> &'a [SectionNo] {
         self.standby_sections
     }
@@ -104,8 +108,8 @@ impl<'a> SeatsView<'a> {
 }
 
 impl SeatsCopy {
-    /// Creates a copy of the seats that `shard` owns at an event. The seats have their initial state from the event's `plan`, with none
-    /// held or sold.
+    /// Creates a copy of the seats that `shard` owns at an event. The seats have their initial state from the event's
+    /// `plan`, with none held or sold.
     pub fn new(plan: &EventPlan, shard: ShardId) -> Self {
         let mut table = SeatTable::default();
         table.install(plan, shard);

@@ -1,5 +1,5 @@
-//! The macro that generates the struct `Ledger`, the list `TABLES` and the `match` expressions over `Part` from the table declarations in
-//! `mod.rs`.
+//! The macro that generates the struct `Ledger`, the list `TABLES` and the `match` expressions over `Part` from the
+//! table declarations in `mod.rs`.
 
 macro_rules! declare_tables {
     ($(
@@ -11,15 +11,16 @@ macro_rules! declare_tables {
         /// The state of one shard.
         #[derive(Clone, Debug)]
         pub struct Ledger {
-            // The head of a snapshot and the beginning of the digest have these values. All other state is a row in `mod.rs`.
+            // The head of a snapshot and the beginning of the digest have these values. All other state is a row in
+            // `mod.rs`.
             pub(crate) shard: ShardId,
             /// The cluster version whose rules this shard applies to commands.
             pub(crate) version: u16,
             pub(crate) clock: Clock,
             pub(crate) applied: u64,
             pub(crate) feed: Feed,
-            /// The random bytes that the leader has put into the log entry that is being applied. They are not part of the ledger's
-            /// replicated state.
+            /// The random bytes that the leader has put into the log entry that is being applied. They are not part of
+            /// the ledger's replicated state.
             pub(crate) entropy: [u8; 32],
             $($(#[$doc])* pub(crate) $field: $type,)*
         }
@@ -64,9 +65,9 @@ macro_rules! declare_tables {
                 }
             }
 
-            /// A consistency check of the tables that store a list for each order or event. Returns the name of the first inconsistent
-            /// table, or `None`. A table is inconsistent if it has a list for an unknown order or event. It is also inconsistent if it has
-            /// any list before the cluster version that introduced the table.
+            /// A consistency check of the tables that store a list for each order or event. Returns the name of the
+            /// first inconsistent table, or `None`. A table is inconsistent if it has a list for an unknown order or
+            /// event. It is also inconsistent if it has any list before the cluster version that introduced the table.
             pub(crate) fn table_with_stray_list(&self) -> Option<&'static str> {
                 $($(if lists::has_stray(self, &self.$field, $since) {
                     return Some($name);
@@ -76,7 +77,8 @@ macro_rules! declare_tables {
         }
 
         impl Part {
-            /// Number of records in this part of a snapshot. The total for a table is the same however the table is split into parts.
+            /// Number of records in this part of a snapshot. The total for a table is the same however the table is
+            /// split into parts.
             pub(crate) fn entries(&self) -> usize {
                 match self {
                     Self::Head(_) => 1,
@@ -87,8 +89,8 @@ macro_rules! declare_tables {
                 }
             }
 
-            /// Splits this part of a snapshot in two: removes the second half of its records, and returns them as a new part. Returns
-            /// `None` if the part cannot be split.
+            /// Splits this part of a snapshot in two: removes the second half of its records, and returns them as a new
+            /// part. Returns `None` if the part cannot be split.
             pub fn split_off_half(&mut self) -> Option<Self> {
                 match self {
                     Self::Head(_) => None,

@@ -1,8 +1,8 @@
 //! One hash over the whole ledger. Equal states have equal digests, on every replica and through snapshots. A
 //! replica whose digest differs has diverged and must stop.
 //!
-//! Every hand-written digest or `Hash` destructures its value without `..`, so a new field does not compile until it is hashed or
-//! explicitly left out.
+//! Every hand-written digest or `Hash` destructures its value without `..`, so a new field does not compile until it is
+//! hashed or explicitly left out.
 
 use super::{Ledger, TABLES};
 use crate::clock::Clock;
@@ -12,8 +12,8 @@ use crate::version;
 /// The tables that the cluster version [`version::OLDEST`] has, in the order in which they are written into the digest.
 #[rustfmt::skip]
 const OLDEST: [&str; 10] = ["events", "waiting_rooms", "seats", "orders", "closed", "buyers", "payments", "outboxes", "inboxes", "due"];
-/// The tables that were added in the second-oldest cluster version. They are written into the digest directly after the tables of the
-/// oldest version. All remaining tables follow in the order of their declaration.
+/// The tables that were added in the second-oldest cluster version. They are written into the digest directly after the
+/// tables of the oldest version. All remaining tables follow in the order of their declaration.
 const NEXT: [&str; 4] = ["refused", "removed_events", "unpaid", "instruments"];
 
 impl Ledger {

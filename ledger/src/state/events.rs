@@ -43,7 +43,8 @@ fn save_events<'a>(ledger: &'a Ledger, events: impl Iterator<Item = &'a EventSta
     }))
 }
 
-/// Restores an event from a snapshot, except for the saved values of its seats, which [`Ledger::restore_saved_events`] restores last.
+/// Restores an event from a snapshot, except for the saved values of its seats, which [`Ledger::restore_saved_events`]
+/// restores last.
 pub(super) fn restore_event(ledger: &mut Ledger, part: Box<EventPart>) -> Restored {
     let EventPart {
         plan,

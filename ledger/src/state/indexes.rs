@@ -4,8 +4,8 @@ use super::Ledger;
 use super::table::{Scope, Slice, Table, no_parts};
 use crate::ids::OrderId;
 
-/// The index of all deadlines in the ledger. It is not saved in snapshots. Each table that has deadlines maintains its own entries in this
-/// index during a restore, the removal of an event and a reset of the clock.
+/// The index of all deadlines in the ledger. It is not saved in snapshots. Each table that has deadlines maintains its
+/// own entries in this index during a restore, the removal of an event and a reset of the clock.
 pub(super) const DUE: Table = Table {
     save: no_parts,
     digest: |ledger, digest| digest.put_all("due", ledger.due.iter()),
@@ -23,8 +23,8 @@ pub(super) const MAILS: Table = Table {
     })
 };
 
-/// The table of sales figures. The figures depend on both orders and payments. When a snapshot is restored, [`Ledger::count_order`]
-/// therefore adds the orders to this table only after the snapshot's last part.
+/// The table of sales figures. The figures depend on both orders and payments. When a snapshot is restored,
+/// [`Ledger::count_order`] therefore adds the orders to this table only after the snapshot's last part.
 pub(super) const TAKINGS: Table = of_orders(|_, _| {}, |ledger, slice| drop(ledger.takings.remove(&slice.event)));
 
 /// The counts of recent checkouts. A restore does not rebuild them.

@@ -1,5 +1,5 @@
-//! Tables that store a list for each order or event. Saving, hashing, archiving and removal are generated from a table's declaration in
-//! `mod.rs`.
+//! Tables that store a list for each order or event. Saving, hashing, archiving and removal are generated from a
+//! table's declaration in `mod.rs`.
 
 use std::collections::BTreeMap;
 use std::hash::Hash;
@@ -14,8 +14,8 @@ use crate::part::Part;
 
 /// A table with one list for each order or event. An empty list is treated like a missing list.
 ///
-/// A list is archived and restored with its event. An order's list is copied when a command on that order is tried in a dry run, and is
-/// deleted if the order ends unpaid. A repair of the shard does not change the lists.
+/// A list is archived and restored with its event. An order's list is copied when a command on that order is tried in a
+/// dry run, and is deleted if the order ends unpaid. A repair of the shard does not change the lists.
 ///
 /// The declaration of such a table has these fields:
 ///
@@ -30,8 +30,8 @@ pub(super) type Lists<K, V> = BTreeMap<K, Vec<V>>;
 pub(super) trait Owner: Copy + Ord + Hash + Send + Sync {
     fn in_slice(slice: &Slice) -> &[Self];
     fn of(order: &Order) -> Self;
-    /// Returns the key of the stored list that belongs to `order`, so that the list can be removed when the order ends unpaid. Returns
-    /// `None` if lists with this key type belong to events instead of orders.
+    /// Returns the key of the stored list that belongs to `order`, so that the list can be removed when the order ends
+    /// unpaid. Returns `None` if lists with this key type belong to events instead of orders.
     fn ending_with(order: OrderId) -> Option<Self>;
     /// The event to which the list's owner belongs; `None` if the shard does not have that order or event.
     fn event(self, ledger: &Ledger) -> Option<EventId>;
@@ -135,8 +135,8 @@ pub(super) fn rewind<K: Owner, V>(
     *field(ledger) = lists;
 }
 
-/// Whether the table contains a list that should not exist. That is any list while the cluster version is below `since`, and any list for
-/// an order or event that the shard does not have.
+/// Whether the table contains a list that should not exist. That is any list while the cluster version is below
+/// `since`, and any list for an order or event that the shard does not have.
 pub(super) fn has_stray<K: Owner, V>(ledger: &Ledger, lists: &Lists<K, V>, since: u16) -> bool {
     let mut keys = lists.keys();
     keys.any(|key| ledger.version < since || key.event(ledger).is_none())

@@ -1,13 +1,16 @@
 //! The state of one shard: the declaration of its tables.
 //!
-//! A row is a field of [`Ledger`]. Snapshots, the digest, slices, the removal of events and orders, dry runs, resets of the clock and
-//! repairs all walk the rows. A row has one of two forms:
+//! A row is a field of [`Ledger`]. Snapshots, the digest, slices, the removal of events and orders, dry runs, resets of
+//! the clock and repairs all walk the rows. A row has one of two forms:
 //!
-//! - `field: Lists<OrderId, Entry> as Variant { name, since, rewind };` is a list for each order, or with `EventId` for each event. See [`Lists`].
-//! - `field: Type => TABLE { Variant => restore, … };` is any other table. `TABLE` is a [`Table`], and `restore` adds one part to a ledger.
+//! - `field: Lists<OrderId, Entry> as Variant { name, since, rewind };` is a list for each order, or with `EventId` for
+//!   each event. See [`Lists`].
+//! - `field: Type => TABLE { Variant => restore, … };` is any other table. `TABLE` is a [`Table`], and `restore` adds
+//!   one part to a ledger.
 //!
-//! `Variant` is a variant of [`Part`]. Tables are saved and restored from top to bottom, and dropped from bottom to top, so a row stands
-//! below those that it needs. A new row can stand anywhere else; moving an existing one changes snapshots and digests.
+//! `Variant` is a variant of [`Part`]. Tables are saved and restored from top to bottom, and dropped from bottom to
+//! top, so a row stands below those that it needs. A new row can stand anywhere else; moving an existing one changes
+//! snapshots and digests.
 //!
 //! `Part` and its Protobuf message are not generated from the rows, so that the stored format stays readable.
 
@@ -138,7 +141,8 @@ declare_tables! {
 
     due: DueIndex => indexes::DUE {};
     mail_index: MailIndex => indexes::MAILS {};
-    /// The sales figures of each event: the valid tickets of the orders in `orders`, counted by minute of payment and by section.
+    /// The sales figures of each event: the valid tickets of the orders in `orders`, counted by minute of payment and
+    /// by section.
     takings: BTreeMap<EventId, Takings> => indexes::TAKINGS {};
     checkouts: CheckoutCounts => indexes::CHECKOUTS {};
     /// For each event, the last number given to an invoice and the last number given to a correction of an invoice.

@@ -20,8 +20,8 @@ use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::version;
 
 impl Ledger {
-    /// Handles [`Command::ResetClock`](crate::Command::ResetClock): sets the shard's clock to the time `to`. If this moves the clock
-    /// backwards, the stored deadlines are moved back too.
+    /// Handles [`Command::ResetClock`](crate::Command::ResetClock): sets the shard's clock to the time `to`. If this
+    /// moves the clock backwards, the stored deadlines are moved back too.
     pub(crate) fn reset_clock(&mut self, to: Timestamp) -> Outcome {
         if self.version < version::CLOCK_RESET {
             return Err(Rejection::Malformed);

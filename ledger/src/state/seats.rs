@@ -10,8 +10,8 @@ use crate::part::{Part, RestoreError};
 use crate::seats::{Leg, OldCodes, SavedEndedLeg, Ticket, TicketRecord};
 use crate::shard_generation;
 
-/// The table of seats and legs, and of the tickets as they were sold. Later changes of tickets, such as scans, are in the table
-/// [`TICKETS`].
+/// The table of seats and legs, and of the tickets as they were sold. Later changes of tickets, such as scans, are in
+/// the table [`TICKETS`].
 pub(super) const SEATS: Table = Table {
     save: |ledger| {
         let legs = chunks(ledger.seats.legs(), Part::Legs);

@@ -1,4 +1,5 @@
-//! The tables for archiving events, for purchase limits and transactions that span shards, and for messages between shards.
+//! The tables for archiving events, for purchase limits and transactions that span shards, and for messages between
+//! shards.
 
 use std::collections::VecDeque;
 
@@ -169,13 +170,14 @@ pub(super) fn restore_closed_since(ledger: &mut Ledger, since: Timestamp) -> Res
 /// A shard's record of its restores and repairs. The methods that use it are in `rollbacks.rs`.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Rollbacks {
-    /// Number of series (ranges of ticket code revisions) that restores from backups have skipped. The present series is this number plus
-    /// the shard generation.
+    /// Number of series (ranges of ticket code revisions) that restores from backups have skipped. The present series
+    /// is this number plus the shard generation.
     pub(crate) skipped_series: u64,
-    /// One entry for each repair of the shard, in ascending order. A repair can lose the newest facts of the change feed, and the entry is
-    /// the number of the last fact that was kept.
+    /// One entry for each repair of the shard, in ascending order. A repair can lose the newest facts of the change
+    /// feed, and the entry is the number of the last fact that was kept.
     pub(crate) last_facts: Vec<u64>,
-    /// The number that identifies the latest restore or repair ([`Rollback::mark`](crate::queue::Rollback::mark)); 0 if there was none.
+    /// The number that identifies the latest restore or repair ([`Rollback::mark`](crate::queue::Rollback::mark)); 0 if
+    /// there was none.
     pub(crate) mark: u16,
 }
 
@@ -229,7 +231,8 @@ pub(super) const OUTBOXES: Table = Table {
     repair: Some(renumber_own_messages),
 };
 
-/// Splits an outbox into parts of a snapshot. An empty outbox has one part as well, which keeps its next message number.
+/// Splits an outbox into parts of a snapshot. An empty outbox has one part as well, which keeps its next message
+/// number.
 fn outbox_parts(to: ShardId, outbox: &Outbox) -> impl Iterator<Item = Part> + '_ {
     let mut next = Some(outbox.first());
     std::iter::from_fn(move || {
@@ -241,8 +244,9 @@ fn outbox_parts(to: ShardId, outbox: &Outbox) -> impl Iterator<Item = Part> + '_
     })
 }
 
-/// Renumbers the messages that a shard sends to itself, after a repair has started a new shard generation. The new numbers lie in the range
-/// of the new generation, so that messages from a replica of the old generation are no longer accepted. No pending message is lost.
+/// Renumbers the messages that a shard sends to itself, after a repair has started a new shard generation. The new
+/// numbers lie in the range of the new generation, so that messages from a replica of the old generation are no longer
+/// accepted. No pending message is lost.
 fn renumber_own_messages(ledger: &mut Ledger, generation: u8) {
     let (own, epoch) = (ledger.shard, 2 * generation);
     let received = ledger.inboxes.last(own);
@@ -265,8 +269,8 @@ pub(super) fn restore_outbox(ledger: &mut Ledger, part: OutboxPart) -> Restored 
     Ok(())
 }
 
-/// The table of inboxes. It writes no snapshot parts of its own, because the snapshot's head contains the inboxes. It has no repair
-/// function either, because the table of outboxes also repairs the inboxes.
+/// The table of inboxes. It writes no snapshot parts of its own, because the snapshot's head contains the inboxes. It
+/// has no repair function either, because the table of outboxes also repairs the inboxes.
 pub(super) const INBOXES: Table = Table {
     save: no_parts,
     digest: |ledger, digest| digest.put_all("inboxes", ledger.inboxes.iter()),

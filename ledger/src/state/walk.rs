@@ -11,8 +11,8 @@ impl Ledger {
         tables().flat_map(move |table| (table.save)(self))
     }
 
-    /// Appends to `parts` the data of one event from all tables, for the event's archive file. The header part with which the archived data
-    /// begins is not included.
+    /// Appends to `parts` the data of one event from all tables, for the event's archive file. The header part with
+    /// which the archived data begins is not included.
     pub(crate) fn add_slice(&self, event: EventId, parts: &mut Vec<Part>) {
         let mut wanted = self.slice(event);
         wanted.orders.sort_unstable();
@@ -23,7 +23,8 @@ impl Ledger {
         }
     }
 
-    /// Number of records that [`Self::add_slice`] takes from one table. `index` counts only the tables that are archived.
+    /// Number of records that [`Self::add_slice`] takes from one table. `index` counts only the tables that are
+    /// archived.
     pub(crate) fn archived_entries(&self, event: EventId, index: usize) -> usize {
         let mut archived = tables().filter_map(|table| match table.scope {
             Scope::Archived { slice, .. } => Some(slice),
@@ -61,20 +62,21 @@ impl Ledger {
         }
     }
 
-    /// Removes all entries about an order that ends unpaid from the ledger's tables. The order's own record is not removed here.
+    /// Removes all entries about an order that ends unpaid from the ledger's tables. The order's own record is not
+    /// removed here.
     pub(crate) fn forget_closed_order(&mut self, id: OrderId) {
         for close in tables().filter_map(|table| table.close) {
             close(self, id);
         }
     }
 
-    /// A reduced copy of the ledger, on which a command can be tried without changing the real ledger. The copy contains only the given
-    /// orders, their payments and their entries in the per-order list tables. It has no seats, events or buyers, so command handlers skip
-    /// any work on those tables.
+    /// A reduced copy of the ledger, on which a command can be tried without changing the real ledger. The copy
+    /// contains only the given orders, their payments and their entries in the per-order list tables. It has no seats,
+    /// events or buyers, so command handlers skip any work on those tables.
     ///
-    /// Such a dry run is needed because an order can have only a limited number of payment records, and each refund or retained fee adds
-    /// one record. Only running a command shows whether it would exceed that limit. The real ledger is changed only if the dry run
-    /// succeeds.
+    /// Such a dry run is needed because an order can have only a limited number of payment records, and each refund or
+    /// retained fee adds one record. Only running a command shows whether it would exceed that limit. The real ledger
+    /// is changed only if the dry run succeeds.
     pub(crate) fn dry_run_copy(&self, orders: impl IntoIterator<Item = OrderId>) -> Self {
         let mut copy = Self::new(self.shard);
         copy.version = self.version;

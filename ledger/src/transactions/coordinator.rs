@@ -1,5 +1,5 @@
-//! The coordinator of a transaction across shards. The coordinator is the shard that received the command. It asks the other shards to
-//! prepare their parts of the command, and then decides whether the transaction commits.
+//! The coordinator of a transaction across shards. The coordinator is the shard that received the command. It asks the
+//! other shards to prepare their parts of the command, and then decides whether the transaction commits.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
@@ -17,8 +17,8 @@ use crate::step::{Answer, Grant, Step};
 use crate::version;
 
 impl Ledger {
-    /// The outcome of a command across shards that was answered with [`Acceptance::Deferred`]. Returns `None` while the command is
-    /// undecided. The outcome is kept for one minute after the decision, and then this returns `None` again.
+    /// The outcome of a command across shards that was answered with [`Acceptance::Deferred`]. Returns `None` while the
+    /// command is undecided. The outcome is kept for one minute after the decision, and then this returns `None` again.
     pub fn outcome_of(&self, transaction: u64) -> Option<&Decided> {
         self.transactions.decided.get(&transaction)
     }
@@ -32,12 +32,12 @@ impl Ledger {
         self.version >= version::TRANSACTIONS
     }
 
-    /// Asks other shards to prepare these steps, and returns their answers (grants) in the same order. The calling command is run again
-    /// when the answers arrive, and must then ask for the same steps.
+    /// Asks other shards to prepare these steps, and returns their answers (grants) in the same order. The calling
+    /// command is run again when the answers arrive, and must then ask for the same steps.
     ///
     /// # Errors
-    /// The rejection of the first refused step, or `Busy` while an answer is missing. The command's handler must return the error without
-    /// changing any state.
+    /// The rejection of the first refused step, or `Busy` while an answer is missing. The command's handler must return
+    /// the error without changing any state.
     pub(crate) fn ask(&mut self, steps: impl IntoIterator<Item = (ShardId, Step)>) -> Result<Vec<Grant>, Rejection> {
         let run = &mut self.transactions.run;
         let mut answers = Vec::new();
@@ -60,8 +60,8 @@ impl Ledger {
         self.ask([(shard, step)])?.pop().ok_or(Rejection::Malformed)
     }
 
-    /// The time by which the command that is being applied must be decided if it needs other shards. Such a command is applied again when
-    /// the other shards have answered, and it then keeps its original deadline.
+    /// The time by which the command that is being applied must be decided if it needs other shards. Such a command is
+    /// applied again when the other shards have answered, and it then keeps its original deadline.
     pub(crate) fn transaction_deadline(&self) -> Timestamp {
         match self.transactions.run.transaction {
             Some((_, deadline)) => deadline,
@@ -69,8 +69,8 @@ impl Ledger {
         }
     }
 
-    /// Commits the present command's transaction: tells the other shards to carry out the steps that they have prepared. Each of those
-    /// shards does so before it handles any later message from this shard.
+    /// Commits the present command's transaction: tells the other shards to carry out the steps that they have
+    /// prepared. Each of those shards does so before it handles any later message from this shard.
     pub(crate) fn commit_steps(&mut self) {
         let run = &mut self.transactions.run;
         let Some((number, _)) = run.transaction else {
@@ -88,8 +88,8 @@ impl Ledger {
         self.send_finish(number, &steps, &used);
     }
 
-    /// Completes one attempt to decide a command. If the command still waits for answers from other shards, its transaction is begun or
-    /// continued. Otherwise, the steps that the command has not committed are aborted.
+    /// Completes one attempt to decide a command. If the command still waits for answers from other shards, its
+    /// transaction is begun or continued. Otherwise, the steps that the command has not committed are aborted.
     pub(crate) fn end_run(&mut self, command: &Command, outcome: Outcome) -> Outcome {
         if self.transactions.run.steps.is_empty() {
             return outcome;
@@ -147,8 +147,9 @@ impl Ledger {
         Ok(all.last)
     }
 
-    /// Handles [`Message::Prepared`]: stores another shard's answer to a step, and runs the command again once all answers have arrived. An
-    /// answer for an aborted transaction is ignored, because the other shard has already been sent `Finish`.
+    /// Handles [`Message::Prepared`]: stores another shard's answer to a step, and runs the command again once all
+    /// answers have arrived. An answer for an aborted transaction is ignored, because the other shard has already been
+    /// sent `Finish`.
     pub(crate) fn step_prepared(&mut self, number: u64, index: u32, answer: &Answer) {
         let Some(pending) = self.transactions.pending.get_mut(&number) else {
             return;
@@ -177,8 +178,8 @@ impl Ledger {
         }
     }
 
-    /// Runs `command` in the middle of applying another command. The caller must not reject the outer command afterwards, because a
-    /// rejection would not undo the changes that `command` has made.
+    /// Runs `command` in the middle of applying another command. The caller must not reject the outer command
+    /// afterwards, because a rejection would not undo the changes that `command` has made.
     pub(crate) fn run_inside(&mut self, command: &Command, run: Run) -> Outcome {
         self.complete_changes(Cause::default());
         let outer = mem::replace(&mut self.transactions.run, run);

@@ -1,5 +1,5 @@
-//! Lock checks for cross-shard transactions. While a prepared step has locked an order, a leg or a ticket, other commands on that object
-//! are refused, so that the step can still be carried out.
+//! Lock checks for cross-shard transactions. While a prepared step has locked an order, a leg or a ticket, other
+//! commands on that object are refused, so that the step can still be carried out.
 
 use super::Lock;
 use crate::archive::Subject;

@@ -7,11 +7,12 @@
 //! that run decides                   ──Finish──► carry the steps out, or undo their preparation
 //! ```
 //!
-//! A handler makes its own checks, calls `Ledger::ask` for what other shards own, calls `Ledger::commit_steps`, and then changes
-//! this shard. Without such steps both calls do nothing, so one handler serves every placement. The coordinator locks nothing: its
-//! last run checks everything again.
+//! A handler makes its own checks, calls `Ledger::ask` for what other shards own, calls `Ledger::commit_steps`, and
+//! then changes this shard. Without such steps both calls do nothing, so one handler serves every placement. The
+//! coordinator locks nothing: its last run checks everything again.
 //!
-//! Nothing waits for a lock, so there are no deadlocks. A conflict is the rejection `Busy`, after which the proposer tries again.
+//! Nothing waits for a lock, so there are no deadlocks. A conflict is the rejection `Busy`, after which the proposer
+//! tries again.
 
 mod coordinator;
 mod locks;

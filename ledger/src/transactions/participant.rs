@@ -1,5 +1,5 @@
-//! The participant's side of a command across shards. A participating shard prepares its step of the command, and then carries it out or
-//! undoes it, as the coordinator decides.
+//! The participant's side of a command across shards. A participating shard prepares its step of the command, and then
+//! carries it out or undoes it, as the coordinator decides.
 
 use super::Prepared;
 use crate::ids::ShardId;
@@ -9,7 +9,8 @@ use crate::state::Ledger;
 use crate::step::Step;
 
 impl Ledger {
-    /// The steps of cross-shard commands that this shard has prepared, and that their coordinators have not yet committed or aborted.
+    /// The steps of cross-shard commands that this shard has prepared, and that their coordinators have not yet
+    /// committed or aborted.
     pub fn prepared_steps(&self) -> impl Iterator<Item = &Prepared> + '_ {
         self.transactions.prepared.values()
     }

@@ -22,13 +22,13 @@ pub(crate) enum Lock {
 pub(crate) struct Transactions {
     /// Number of the last transaction that this shard has begun.
     pub(crate) last: u64,
-    /// The transactions that this shard coordinates and that still wait for answers from other shards, by transaction number. Sorting them
-    /// by number also sorts them by deadline.
+    /// The transactions that this shard coordinates and that still wait for answers from other shards, by transaction
+    /// number. Sorting them by number also sorts them by deadline.
     pub(crate) pending: BTreeMap<u64, Pending>,
     pub(crate) prepared: BTreeMap<(ShardId, u64, u32), Prepared>,
     pub(crate) decided: BTreeMap<u64, Decided>,
-    /// An index into `pending`: maps an order, a ticket or a transfer's recipient to the number of the pending transaction that concerns
-    /// it.
+    /// An index into `pending`: maps an order, a ticket or a transfer's recipient to the number of the pending
+    /// transaction that concerns it.
     pub(crate) subjects: BTreeMap<Lock, u64>,
     /// The locks that the steps in `prepared` hold.
     pub(crate) locks: BTreeSet<Lock>,
@@ -39,11 +39,12 @@ pub(crate) struct Transactions {
 /// The steps that a command requests from other shards during one attempt to decide it.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Run {
-    /// Number and deadline of the command's transaction; `None` when the command is applied for the first time, before it has one.
+    /// Number and deadline of the command's transaction; `None` when the command is applied for the first time, before
+    /// it has one.
     pub(super) transaction: Option<(u64, Timestamp)>,
     pub(super) steps: Vec<AskedStep>,
-    /// The indexes of the steps that a cross-shard command has requested from other shards during its current execution. The command is
-    /// executed again when those shards have answered.
+    /// The indexes of the steps that a cross-shard command has requested from other shards during its current
+    /// execution. The command is executed again when those shards have answered.
     pub(super) used: BTreeSet<u32>,
 }
 

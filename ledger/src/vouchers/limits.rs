@@ -1,5 +1,5 @@
-//! Limits on the number of tickets that can be bought with a promo code. The event's first shard counts these tickets for all shards, so
-//! only that shard can answer this module's queries.
+//! Limits on the number of tickets that can be bought with a promo code. The event's first shard counts these tickets
+//! for all shards, so only that shard can answer this module's queries.
 
 use std::collections::BTreeMap;
 
@@ -11,12 +11,12 @@ use crate::quotas::{Counter, voucher_counters};
 use crate::state::Ledger;
 
 impl Voucher {
-    /// The two limits on the number of tickets that apply when `buyer` uses the promo code `code`. Each limit is returned as a counter and
-    /// its maximum:
+    /// The two limits on the number of tickets that apply when `buyer` uses the promo code `code`. Each limit is
+    /// returned as a counter and its maximum:
     ///
     /// 1. [`Self::tickets_max`] limits all uses of the voucher together.
-    /// 2. [`Self::tickets_each_max`] limits the uses of `code` if it is an individual code. If all buyers share one code, it limits the
-    ///    uses by `buyer`.
+    /// 2. [`Self::tickets_each_max`] limits the uses of `code` if it is an individual code. If all buyers share one
+    ///    code, it limits the uses by `buyer`.
     pub(super) fn limits(&self, code: VoucherCode, buyer: BuyerId) -> [(Counter, u32); 2] {
         let [all, each] = voucher_counters(code, buyer);
         let tickets_max = if probes::planted!(VoucherUsedTooOften) {
@@ -34,7 +34,8 @@ impl Ledger {
         self.quota_left(event, &voucher.limits(code, buyer))
     }
 
-    /// Number of tickets bought or reserved with each individual code of a voucher, by the code's number. Unused codes are left out.
+    /// Number of tickets bought or reserved with each individual code of a voucher, by the code's number. Unused codes
+    /// are left out.
     pub fn used_single_codes(&self, event: EventId, voucher: u16) -> BTreeMap<u32, u32> {
         let [first, last] = [0, u32::MAX.into()].map(|holder| Counter::Code { voucher, holder });
         let own = self.vouchers.counts.range((event, first)..=(event, last));
@@ -48,8 +49,8 @@ impl Ledger {
         used
     }
 
-    /// The per-buyer limit of an order's shared promo code, as the counter of `buyer` and its maximum. Returns `None` if the order has no
-    /// shared code. Individual codes are limited per code instead of per buyer.
+    /// The per-buyer limit of an order's shared promo code, as the counter of `buyer` and its maximum. Returns `None`
+    /// if the order has no shared code. Individual codes are limited per code instead of per buyer.
     pub(crate) fn shared_code_limit(&self, order: &Order, buyer: BuyerId) -> Option<(Counter, u32)> {
         let code = order.voucher().filter(|used| used.code.single == 0)?.code;
         let voucher = self.events.get(&order.event)?.plan.rules.voucher(code.voucher)?;
@@ -57,7 +58,8 @@ impl Ledger {
         Some(each)
     }
 
-    /// Checks that `buyer` can take over an order's `tickets` without exceeding the per-buyer limit of the order's shared promo code.
+    /// Checks that `buyer` can take over an order's `tickets` without exceeding the per-buyer limit of the order's
+    /// shared promo code.
     pub(crate) fn check_voucher_limit(&mut self, order: &Order, tickets: u32, buyer: BuyerId) -> Result<(), Rejection> {
         let Some(limit) = self.shared_code_limit(order, buyer) else {
             return Ok(());

@@ -1,7 +1,7 @@
 //! Redemption of vouchers, for a new order or for a held order.
 //!
-//! A voucher that is limited to 100 tickets covers exactly 100 tickets, however many people use it at once (see `quotas/`). Reserved
-//! tickets count against the limit until their order ends. Returned tickets do not count.
+//! A voucher that is limited to 100 tickets covers exactly 100 tickets, however many people use it at once (see
+//! `quotas/`). Reserved tickets count against the limit until their order ends. Returned tickets do not count.
 
 use super::voucher::{Discount, Voucher, VoucherCode};
 use super::voucher_use::VoucherUse;
@@ -14,18 +14,19 @@ use crate::outcome::{LegSeats, Outcome, Rejection};
 use crate::state::Ledger;
 use crate::version;
 
-/// The use of a promo code (voucher) for an order: the voucher, the code, and the number of tickets for which the code is still valid.
+/// The use of a promo code (voucher) for an order: the voucher, the code, and the number of tickets for which the code
+/// is still valid.
 pub(crate) struct Redemption {
     voucher: Voucher,
     code: VoucherCode,
-    /// Number of tickets for which the promo code can still be used. If another shard counts the code's uses, this is only an upper bound
-    /// until that shard has answered.
+    /// Number of tickets for which the promo code can still be used. If another shard counts the code's uses, this is
+    /// only an upper bound until that shard has answered.
     left: u32,
 }
 
 impl Ledger {
-    /// Handles [`Command::UseVoucher`](crate::Command::UseVoucher): applies a promo code to a held order, or removes it, and
-    /// prices the order again.
+    /// Handles [`Command::UseVoucher`](crate::Command::UseVoucher): applies a promo code to a held order, or removes
+    /// it, and prices the order again.
     pub(crate) fn use_voucher(
         &mut self,
         id: OrderId,
@@ -86,8 +87,8 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// Checks an order that replaces the order `earlier`. If the new order requests seats that are reserved for the voucher of `earlier`,
-    /// it must use the same promo code.
+    /// Checks an order that replaces the order `earlier`. If the new order requests seats that are reserved for the
+    /// voucher of `earlier`, it must use the same promo code.
     pub(crate) fn check_voucher_seats(&self, earlier: &Order, open: &OpenOrder) -> Result<(), Rejection> {
         let is_kept = |voucher: &Voucher, want: &Want| match want {
             Want::Seats { section, seats } => !voucher.kept_of(*section, seats.as_slice()).is_empty(),
@@ -107,7 +108,8 @@ impl Ledger {
         }
     }
 
-    /// Replaces the promo code of a held order with `used`, updates the codes' usage counts, and prices the order again.
+    /// Replaces the promo code of a held order with `used`, updates the codes' usage counts, and prices the order
+    /// again.
     fn set_voucher(&mut self, id: OrderId, used: Option<VoucherUse>) {
         let Some(order) = self.orders.get_mut(&id) else {
             return;
@@ -124,9 +126,9 @@ impl Ledger {
         self.spend_credit_again(id);
     }
 
-    /// Looks up the voucher for a new order's promo code, and how many tickets the code can still cover. Returns `None` if the order has no
-    /// code, or the code is unknown, expired or otherwise unusable. This is not an error, so that a buyer does not lose seats only because
-    /// a discount is unavailable.
+    /// Looks up the voucher for a new order's promo code, and how many tickets the code can still cover. Returns `None`
+    /// if the order has no code, or the code is unknown, expired or otherwise unusable. This is not an error, so that a
+    /// buyer does not lose seats only because a discount is unavailable.
     pub(crate) fn find_redemption(&self, open: &OpenOrder, now: Timestamp) -> Option<Redemption> {
         let code = open.voucher.filter(|_| self.version >= version::VOUCHERS)?;
         let plan = &self.events.get(&open.event)?.plan;
@@ -147,8 +149,8 @@ impl Ledger {
         })
     }
 
-    /// Asks the shard that counts a voucher's uses for how many tickets of a new order the voucher can still be used. Stores the answer in
-    /// `redemption`. Returns `false`, and does nothing, if this shard counts the uses itself.
+    /// Asks the shard that counts a voucher's uses for how many tickets of a new order the voucher can still be used.
+    /// Stores the answer in `redemption`. Returns `false`, and does nothing, if this shard counts the uses itself.
     pub(crate) fn confirm_redemption(
         &mut self,
         open: &OpenOrder,
@@ -199,8 +201,8 @@ impl Ledger {
         Ok(())
     }
 
-    /// Applies a promo code to an order that has just been opened. Each ticket takes one use of the code. If too few uses are left, the
-    /// code applies only to the first eligible tickets.
+    /// Applies a promo code to an order that has just been opened. Each ticket takes one use of the code. If too few
+    /// uses are left, the code applies only to the first eligible tickets.
     pub(crate) fn redeem_voucher(&mut self, id: OrderId, redemption: &Redemption) {
         let Some(order) = self.orders.get(&id) else {
             return;
@@ -216,10 +218,11 @@ impl Ledger {
 }
 
 impl Order {
-    /// Whether the order depends on its voucher for its seats. This is the case if the seats are reserved for the voucher's holders, or
-    /// were held during the voucher's presale. It is never the case for orders of the box office.
+    /// Whether the order depends on its voucher for its seats. This is the case if the seats are reserved for the
+    /// voucher's holders, or were held during the voucher's presale. It is never the case for orders of the box office.
     ///
-    /// The voucher must not be removed from such an order, because the buyer would keep the seats and could use the code again.
+    /// The voucher must not be removed from such an order, because the buyer would keep the seats and could use the
+    /// code again.
     pub fn needs_voucher(&self, plan: &EventPlan) -> bool {
         let Some(voucher) = self.voucher_in(plan) else {
             return false;
@@ -289,7 +292,8 @@ impl Redemption {
     /// Whether the voucher's presale lets this order be opened before the general sale.
     ///
     /// # Errors
-    /// The presale has begun, but the voucher does not apply to all requested admission tickets, or has too few uses left.
+    /// The presale has begun, but the voucher does not apply to all requested admission tickets, or has too few uses
+    /// left.
     pub(crate) fn opens_early(&self, plan: &EventPlan, open: &OpenOrder, now: Timestamp) -> Result<bool, Rejection> {
         if !self.voucher.opens_early(now) {
             return Ok(false);
@@ -305,7 +309,8 @@ impl Redemption {
         self.check_left(plan, open).map(|()| true)
     }
 
-    /// Whether the voucher explicitly lists this section. A hidden area can be bought only with a voucher that lists it.
+    /// Whether the voucher explicitly lists this section. A hidden area can be bought only with a voucher that lists
+    /// it.
     pub(crate) fn unlocks(&self, section: SectionNo) -> bool {
         self.voucher.sections.contains(&section)
     }

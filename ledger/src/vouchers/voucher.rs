@@ -12,14 +12,15 @@ pub struct Voucher {
     pub name: String,
     pub codes: VoucherCodes,
     pub discount: Discount,
-    /// The sections in which the voucher applies. Listing a hidden area also unlocks that area for the voucher's holders. If the list is
-    /// empty, the voucher applies to everything except extras, and unlocks no hidden area.
+    /// The sections in which the voucher applies. Listing a hidden area also unlocks that area for the voucher's
+    /// holders. If the list is empty, the voucher applies to everything except extras, and unlocks no hidden area.
     pub sections: Vec<SectionNo>,
     /// Seats that only holders of the voucher can buy.
     pub seats: Vec<KeptSeats>,
     /// Maximum number of tickets for all codes together.
     pub tickets_max: u32,
-    /// Maximum number of tickets per code if the voucher has individual codes, or per buyer if all buyers share one code.
+    /// Maximum number of tickets per code if the voucher has individual codes, or per buyer if all buyers share one
+    /// code.
     pub tickets_each_max: u16,
     /// The start of the presale for the voucher's holders; `None` if they have to wait for the general sale.
     pub opens_at: Option<Timestamp>,
@@ -40,10 +41,11 @@ pub enum Discount {
     Nothing,
     /// A fixed amount off the price.
     Amount(Money),
-    /// A percentage off the price, in hundredths of a percent. Example: 2,000 means 20 %, and takes €2.47 off a price of €12.35.
+    /// A percentage off the price, in hundredths of a percent. Example: 2,000 means 20 %, and takes €2.47 off a price
+    /// of €12.35.
     Share(u16),
-    /// A fixed ticket price, which never raises a price. Example: with a fixed price of €20, a €50 ticket costs €20, and a €15 ticket still
-    /// costs €15.
+    /// A fixed ticket price, which never raises a price. Example: with a fixed price of €20, a €50 ticket costs €20,
+    /// and a €15 ticket still costs €15.
     Price(Money),
 }
 
@@ -56,7 +58,8 @@ impl Discount {
         matches!(self, Self::Price(Money::ZERO) | Self::Share(SHARE_MAX..))
     }
 
-    /// The discount for a ticket with this ordinary price. It is rounded to the nearest unit, and never exceeds the price.
+    /// The discount for a ticket with this ordinary price. It is rounded to the nearest unit, and never exceeds the
+    /// price.
     pub fn of(self, price: Money) -> Money {
         match self {
             Self::Nothing => Money::ZERO,
@@ -89,7 +92,8 @@ pub struct VoucherCode {
 }
 
 impl VoucherCode {
-    /// A pseudo code that marks complimentary tickets from the box office. It uses the voucher number 0, which no real voucher has.
+    /// A pseudo code that marks complimentary tickets from the box office. It uses the voucher number 0, which no real
+    /// voucher has.
     pub const COMPLIMENTARY: Self = Self { voucher: 0, single: 0 };
 }
 

@@ -1,8 +1,9 @@
-//! Goal (P13): postings and documents never change, the journal agrees with the provider's books and with the tills, and no buyer gets
-//! money twice.
+//! Goal (P13): postings and documents never change, the journal agrees with the provider's books and with the tills,
+//! and no buyer gets money twice.
 //!
-//! Method: one seed is the life of one order with an honest provider (`books.rs`) and random steps of its buyer, of clerks and of the
-//! bank (`steps.rs`). The properties are checked after every command (`season.rs`). Planted bugs show that the checks detect errors.
+//! Method: one seed is the life of one order with an honest provider (`books.rs`) and random steps of its buyer, of
+//! clerks and of the bank (`steps.rs`). The properties are checked after every command (`season.rs`). Planted bugs show
+//! that the checks detect errors.
 
 mod books;
 mod season;

@@ -112,8 +112,8 @@ impl Story {
         })
     }
 
-    /// `move o1 0,2 to s0:5,6`: for what the tickets have cost. `for 240`: at the new price, after which the order costs 240. `cash`
-    /// takes what is missing.
+    /// `move o1 0,2 to s0:5,6`: for what the tickets have cost. `for 240`: at the new price, after which the order
+    /// costs 240. `cash` takes what is missing.
     fn move_tickets(&mut self, words: &[&str]) -> String {
         let (mut legs, mut price) = (Vec::new(), MovedPrice::Kept);
         let mut rest = words[3..].iter();

@@ -20,8 +20,9 @@ impl Story {
         })
     }
 
-    /// `scan north entry o1 0 as 7`: the first ticket of the order comes in by the door `north`, as scan 7. Options: `offline`,
-    /// `code 1` (the revision of the code), `again` (people who have left may come in again). `undo 7` instead of `entry`.
+    /// `scan north entry o1 0 as 7`: the first ticket of the order comes in by the door `north`, as scan 7. Options:
+    /// `offline`, `code 1` (the revision of the code), `again` (people who have left may come in again). `undo 7`
+    /// instead of `entry`.
     pub(super) fn scan(&mut self, words: &[&str]) -> String {
         let option = |name: &str| {
             let at = words.iter().position(|word| *word == name)?;

@@ -10,7 +10,8 @@ impl Story {
     pub(super) fn journal(&mut self, word: &str, rest: &[&str]) -> Option<String> {
         let number = |at: usize| rest[at].parse::<u64>().expect("a number");
         let command = match word {
-            // `clerk o1 2 tickets 0,1 fee 5`, `clerk o1 2 amount 20 later`, `clerk o1 2 credit 50`, `clerk o1 2 withdraw 50`
+            // `clerk o1 2 tickets 0,1 fee 5`, `clerk o1 2 amount 20 later`, `clerk o1 2 credit 50`,
+            // `clerk o1 2 withdraw 50`
             "clerk" => Command::OfficeRefund(Box::new(OfficeRefund {
                 order: order(rest[0]),
                 clerk: BuyerId(number(1).into()),
@@ -64,7 +65,8 @@ impl Story {
                 carried: Vec::new(),
                 transfer_clerk: (rest[1] == "reversed").then_some(BuyerId(7)),
             })),
-            // `suspend o1 capture at 5`, `unsuspend o1 capture at 6`: the id of the movement, and the time of its report.
+            // `suspend o1 capture at 5`, `unsuspend o1 capture at 6`: the id of the movement, and the time of its
+            // report.
             "suspend" | "unsuspend" => Command::RecordSuspension(Box::new(RecordSuspension {
                 order: order(rest[0]),
                 id: rest[1].into(),

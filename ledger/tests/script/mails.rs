@@ -7,7 +7,8 @@ impl Story {
     pub(super) fn mail(&mut self, word: &str, rest: &[&str]) -> Option<String> {
         Some(match word {
             "send-tickets" => self.apply_at_home(rest[0], Command::SendTickets { order: order(rest[0]) }),
-            // `mailed o1 tickets yes`: the mail server has accepted the mail. `mailed o1 change yes 2`: it was the second one.
+            // `mailed o1 tickets yes`: the mail server has accepted the mail. `mailed o1 change yes 2`: it was the
+            // second one.
             "mailed" => {
                 let home = self.world.shard(order(rest[0]).home());
                 let latest = home.order(order(rest[0])).map(|order| order.mail_number);

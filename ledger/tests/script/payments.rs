@@ -7,8 +7,8 @@ impl Story {
     pub(super) fn payment(&mut self, word: &str, rest: &[&str]) -> Option<String> {
         Some(match word {
             "pay" => {
-                // `pay o1 ann with 7`: with card number 7, which the provider tells apart from others. `pay o1 ann for 160`: the
-                // buyer expects this price.
+                // `pay o1 ann with 7`: with card number 7, which the provider tells apart from others.
+                // `pay o1 ann for 160`: the buyer expects this price.
                 let option = |name: &str| {
                     let value = rest.get(3).filter(|_| rest[2] == name);
                     value.map(|number| number.parse().unwrap())
@@ -74,8 +74,8 @@ impl Story {
                 self.record_as_rows(rest[0], rest[1].parse().map(Money).unwrap(), id)
             }
             // `returned-once o1 30 7`: people have made one refund of 30, whose report has the number 7.
-            // `returned o1 150`: the provider has returned this much of the payment so far. `returned o1 150 2`: it was asked after two
-            // refunds had failed.
+            // `returned o1 150`: the provider has returned this much of the payment so far. `returned o1 150 2`: it was
+            // asked after two refunds had failed.
             "returned" | "returned-once" => {
                 let third: u32 = rest.get(2).map_or(0, |number| number.parse().unwrap());
                 let (attempt, failures, report) = match word {

@@ -9,8 +9,8 @@ use super::*;
 impl Story {
     pub(super) fn refunds(&mut self, word: &str, rest: &[&str]) -> Option<String> {
         Some(match word {
-            // `reported o1 r1 50 done for 64`: one refund. `read o1 r1 50 failed and r2 50 done`: all refunds of the payment. Only
-            // that proves what is left, so only `read` can void tickets.
+            // `reported o1 r1 50 done for 64`: one refund. `read o1 r1 50 failed and r2 50 done`: all refunds of the
+            // payment. Only that proves what is left, so only `read` can void tickets.
             "reported" | "read" => {
                 let rows = rest[1..].split(|word| *word == "and");
                 let rows = rows.filter(|words| !words.is_empty());
@@ -104,10 +104,11 @@ impl Story {
         }
     }
 
-    /// The refunds that the words `returned` and `returned-once` describe, as they are reported from cluster version 8 on.
+    /// The refunds that the words `returned` and `returned-once` describe, as they are reported from cluster version 8
+    /// on.
     ///
-    /// What a sum has beyond the known refunds consists of the pending calls that fit, and one refund in the dashboard with the id
-    /// `sum-50`. A single refund of 0 is one whose failure was reported first.
+    /// What a sum has beyond the known refunds consists of the pending calls that fit, and one refund in the dashboard
+    /// with the id `sum-50`. A single refund of 0 is one whose failure was reported first.
     pub(super) fn record_as_rows(&mut self, name: &str, amount: Money, id: Option<&str>) -> String {
         let home = self.world.shard(order(name).home());
         let done = |id: String, amount| ReportedRefund::new(id, amount, RefundStatus::Succeeded);
@@ -138,12 +139,13 @@ impl Story {
         self.apply_at_home(name, Command::RecordRefunds(Box::new(report)))
     }
 
-    /// `r1 50 done`, with `-` for no id. The states are `unknown`, `expired` (no answer is expected any more), `pending`, `done`, `failed`
-    /// and `refused` (Usher tries again). Options:
+    /// `r1 50 done`, with `-` for no id. The states are `unknown`, `expired` (no answer is expected any more),
+    /// `pending`, `done`, `failed` and `refused` (Usher tries again). Options:
     ///
     /// - `for 64`: it answers the first try of this claim. `try 1`: the second one.
     /// - `again 1`: the provider has repeated it once. `counted yes`: an earlier release has counted it.
-    /// - `lost tickets 3`, `lost goodwill 0`, `lost credit 0`: its claim, with a mask of places, is not in the ledger. `fee 5`.
+    /// - `lost tickets 3`, `lost goodwill 0`, `lost credit 0`: its claim, with a mask of places, is not in the ledger.
+    ///   `fee 5`.
     fn row(&self, name: &str, words: &[&str]) -> ReportedRefund {
         let option = |name: &str, offset: usize| {
             let at = words.iter().position(|word| *word == name)?;

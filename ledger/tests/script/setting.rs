@@ -61,7 +61,8 @@ impl Story {
                     rules,
                 }))
             }
-            // `correct s0 price 50 types 25 blocked 0,3`, `correct s1 capacity 5`: the organizer corrects the published event.
+            // `correct s0 price 50 types 25 blocked 0,3`, `correct s1 capacity 5`: the organizer corrects the published
+            // event.
             "correct" => {
                 let number: usize = rest[0].trim_start_matches('s').parse().unwrap();
                 let section = &mut self.plan.sections[number];
@@ -82,7 +83,8 @@ impl Story {
                 let install = Command::InstallEvent(Box::new(self.plan.clone()));
                 all_the_same(self.world.apply_everywhere(&install))
             }
-            // `offer 1 10% all 100 each 2`, `offer 2 5 singles 1000 sections 0 seats s0:3,4 from 5s until 60s`: a voucher of the event.
+            // `offer 1 10% all 100 each 2`, `offer 2 5 singles 1000 sections 0 seats s0:3,4 from 5s until 60s`: a
+            // voucher of the event.
             "offer" => {
                 let voucher = offered(rest);
                 self.plan.rules.vouchers.push(voucher);

@@ -1,7 +1,7 @@
 //! Property: at any moment a seat has at most one code that admits, and it is the one that its holder got last.
 //!
-//! A door scans every code that was ever handed out. It does so at the ledger that the crash discards, so the scans do not
-//! become part of the history.
+//! A door scans every code that was ever handed out. It does so at the ledger that the crash discards, so the scans do
+//! not become part of the history.
 
 use ledger::scan::{Scan, ScanResult};
 use ledger::*;

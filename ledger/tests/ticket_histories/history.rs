@@ -96,7 +96,8 @@ impl History {
         );
     }
 
-    /// Applies a command whose answer may be lost, so that it is sent again at once or later. Returns the first outcome.
+    /// Applies a command whose answer may be lost, so that it is sent again at once or later. Returns the first
+    /// outcome.
     fn send_unreliably(&mut self, shard: ShardId, command: Command) -> Outcome {
         match self.world.rng.below(16) {
             0 => {

@@ -1,6 +1,7 @@
 //! Follows new tickets in the test's records: those of a purchase or a move, and the resold tickets that they replace.
 //!
-//! The ledger is asked only which tickets are new, which part of their price was credit, and which ticket a resale has ended.
+//! The ledger is asked only which tickets are new, which part of their price was credit, and which ticket a resale has
+//! ended.
 
 use ledger::command::{MoveTickets, MovedPrice};
 use ledger::events::EventPlan;

@@ -1,12 +1,12 @@
 //! Random histories of tickets, with a crash after every command.
 //!
-//! Goal: each seat has one valid code at any moment, money is conserved to the cent, and no buyer is left without both ticket and
-//! money, however purchases, transfers, resales, returns, scans and a cancellation interleave.
+//! Goal: each seat has one valid code at any moment, money is conserved to the cent, and no buyer is left without both
+//! ticket and money, however purchases, transfers, resales, returns, scans and a cancellation interleave.
 //!
-//! Method: one seed is one history of a small event (`setting.rs`, `steps.rs`). After every command the shard is replaced by its
-//! snapshot, and commands are repeated at random (`history.rs`). The test keeps its own records of tickets (`records.rs`) and of
-//! payments (`provider.rs`). It compares them with a door's answers after every command (`codes.rs`), and with each other at the
-//! end (`money.rs`).
+//! Method: one seed is one history of a small event (`setting.rs`, `steps.rs`). After every command the shard is
+//! replaced by its snapshot, and commands are repeated at random (`history.rs`). The test keeps its own records of
+//! tickets (`records.rs`) and of payments (`provider.rs`). It compares them with a door's answers after every command
+//! (`codes.rs`), and with each other at the end (`money.rs`).
 //!
 //! `LEDGER_HISTORIES` sets the number of histories, and `LEDGER_HISTORIES_FROM` the first seed:
 //!

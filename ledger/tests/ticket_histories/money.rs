@@ -1,7 +1,8 @@
 //! Property: money and credit are conserved to the cent, and every buyer has the ticket or its price.
 //!
-//! It is checked after a history has settled, for each order and each person, so that two errors cannot cancel each other out. A
-//! ticket that was passed on counts for its buyer, because `holders.rs` has checked that this was their decision.
+//! It is checked after a history has settled, for each order and each person, so that two errors cannot cancel each
+//! other out. A ticket that was passed on counts for its buyer, because `holders.rs` has checked that this was their
+//! decision.
 
 use ledger::events::Sale;
 use ledger::journal::{Account, Totals};

@@ -54,7 +54,8 @@ impl History {
             }
         }
         self.buy();
-        // A crash costs more than all else, and more with each order. Most histories are short, so that a million take minutes.
+        // A crash costs more than all else, and more with each order. Most histories are short, so that a million take
+        // minutes.
         let mut left = if self.world.rng.one_in(8) {
             25 + self.world.rng.below(16)
         } else {
@@ -128,7 +129,8 @@ impl History {
 
     /// Sometimes the `Tick` is late, so that other commands meet deadlines that have passed.
     fn wait(&mut self) -> Option<()> {
-        // One long wait at most: after an hour, the ledger forgets closed orders and takes a late `OpenOrder` for a new one.
+        // One long wait at most: after an hour, the ledger forgets closed orders and takes a late `OpenOrder` for a new
+        // one.
         let is_long = self.world.rng.one_in(6) && self.world.now.since_ms(START) < LONG_WAIT_MS;
         self.world.now = self.world.now.plus_ms(if is_long {
             LONG_WAIT_MS

@@ -20,8 +20,8 @@ pub fn second_date(first: &EventPlan) -> EventPlan {
     plan
 }
 
-/// While no message is on its way: every exchange has both orders, its old tickets are void, and the money that has left one order
-/// has reached the other.
+/// While no message is on its way: every exchange has both orders, its old tickets are void, and the money that has
+/// left one order has reached the other.
 pub fn check(ledgers: &[&Ledger]) {
     assert_eq!(disagreements(ledgers, SECOND_DATE), Some(Vec::new()));
     let mut carried = 0;

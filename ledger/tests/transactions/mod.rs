@@ -1,9 +1,9 @@
-//! Goal (P1, P2, P7, P11): every feature keeps its guarantees at an event on three shards, however its messages interleave with other
-//! commands, and with a crash after any of them.
+//! Goal (P1, P2, P7, P11): every feature keeps its guarantees at an event on three shards, however its messages
+//! interleave with other commands, and with a crash after any of them.
 //!
-//! Method: one seed is a sale of a tiny event (`steps.rs`). Messages are delivered one at a time, and a shard is often replaced by its
-//! snapshot. Limits and seats are checked after every command, and the agreement of the shards whenever no message is on its way
-//! (`sale.rs`). `LEDGER_SALES` sets the number of seeds.
+//! Method: one seed is a sale of a tiny event (`steps.rs`). Messages are delivered one at a time, and a shard is often
+//! replaced by its snapshot. Limits and seats are checked after every command, and the agreement of the shards whenever
+//! no message is on its way (`sale.rs`). `LEDGER_SALES` sets the number of seeds.
 
 mod exchanges;
 mod locked_trade_in;

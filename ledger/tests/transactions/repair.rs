@@ -1,8 +1,9 @@
-//! Goal (P1, P2, P4): the repair of one or two shards from copies that lag ends with shards that agree, sells no seat twice, keeps the
-//! tickets of the other shards, and accounts for every payment.
+//! Goal (P1, P2, P4): the repair of one or two shards from copies that lag ends with shards that agree, sells no seat
+//! twice, keeps the tickets of the other shards, and accounts for every payment.
 //!
-//! Method: a sale stops in the middle, and shards are replaced by the result of a part of their logs. With every other seed the remaining
-//! shards keep working during the repair. Then the sale continues. `LEDGER_REPAIRS` sets the number of seeds.
+//! Method: a sale stops in the middle, and shards are replaced by the result of a part of their logs. With every other
+//! seed the remaining shards keep working during the repair. Then the sale continues. `LEDGER_REPAIRS` sets the number
+//! of seeds.
 
 use std::collections::BTreeSet;
 use std::panic::{AssertUnwindSafe, catch_unwind};

@@ -1,5 +1,6 @@
-//! Regression: the box office replaced an order for another buyer, who then exceeded their limit of a promo code. The shard that counts
-//! the code had released the earlier order from that limit, although the order belonged to the first buyer.
+//! Regression: the box office replaced an order for another buyer, who then exceeded their limit of a promo code. The
+//! shard that counts the code had released the earlier order from that limit, although the order belonged to the first
+//! buyer.
 
 use ledger::command::*;
 use ledger::quotas::{Claimant, Counter};

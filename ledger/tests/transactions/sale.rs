@@ -200,7 +200,8 @@ impl Sale {
         }
     }
 
-    /// Makes the claims that the API makes before a command, and records the exceptions that the checks have to allow after it.
+    /// Makes the claims that the API makes before a command, and records the exceptions that the checks have to allow
+    /// after it.
     fn prepare(&mut self, shard: ShardId, command: &Command) {
         match command {
             Command::OpenOrder(open) if open.office.is_some() => {

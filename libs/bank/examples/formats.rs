@@ -1,4 +1,5 @@
-//! Prints the entries of a statement file, or without an argument two transfer files. `tests/outside.py` checks both with other programs.
+//! Prints the entries of a statement file, or without an argument two transfer files. `tests/outside.py` checks both
+//! with other programs.
 #![expect(clippy::print_stdout, reason = "a command-line tool")]
 
 fn main() -> Result<(), String> {

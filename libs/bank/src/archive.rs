@@ -29,7 +29,8 @@ pub(crate) fn read(file: &[u8], budget: &mut Budget, all: &mut Vec<Statement>) -
     Ok(true)
 }
 
-/// `None` unless the part is XML. The size in the archive's directory can be wrong, and a buffer that grows would exceed the part.
+/// `None` unless the part is XML. The size in the archive's directory can be wrong, and a buffer that grows would
+/// exceed the part.
 fn xml_size(mut part: impl Read) -> io::Result<Option<usize>> {
     let mut start = Vec::new();
     part.by_ref().take(START_BYTES).read_to_end(&mut start)?;

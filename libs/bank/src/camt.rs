@@ -288,7 +288,8 @@ impl RawEntry {
             // Charges and exchange rates can make its amount differ from the booked one.
             [only] => {
                 let mut read = only.describe(&entry, entry.amount, account);
-                // Without a remittance text, the reference can be in either note. Release 0.6 has read only the transaction's.
+                // Without a remittance text, the reference can be in either note. Release 0.6 has read only the
+                // transaction's.
                 let is_blank = |text: &str| text.trim().is_empty();
                 if is_blank(&only.text) && !is_blank(&only.note) && !is_blank(&entry.text) {
                     let earlier = vec![budget.keep(read.clone())?];
@@ -319,7 +320,8 @@ impl RawEntry {
 mod tests {
     use super::*;
 
-    /// The counts begin one byte below the limit, because reading so much text takes an unoptimized build half a minute.
+    /// The counts begin one byte below the limit, because reading so much text takes an unoptimized build half a
+    /// minute.
     #[test]
     fn the_texts_of_all_entries_and_those_of_a_batch_are_limited() {
         let statement = |details: &str| {

@@ -15,7 +15,8 @@ const GREEK: &str = "αa βv γg δd εe ζz ηi θth ιi κk λl μm νn ξx ο
 const CYRILLIC: &str = "аa бb вv гg дd еe жzh зz иi йy кk лl мm нn оo пp рr сs тt уu фf хh цts чch шsh щsht ъa ьy юyu яya \
     ыy эe єye іi ґg ђdj јj љlj њnj ћc џdz ѕdz";
 
-/// The text in the character set, up to `chars_max` characters. A letter of another script becomes `?`. It needs no escaping in XML.
+/// The text in the character set, up to `chars_max` characters. A letter of another script becomes `?`. It needs no
+/// escaping in XML.
 pub(crate) fn convert(text: &str, chars_max: usize) -> String {
     let parts = spellings(text).map(|it| it.unwrap_or_else(|| "?".to_owned()));
     let mut converted = shortened(&String::from_iter(parts), chars_max);

@@ -1,7 +1,7 @@
 //! Headings of the tables that banks export, in English, German, French, Spanish, Dutch and Italian.
 //!
-//! The ids of entries that were imported without a mapping depend on these headings, so the list must not change. Other headings
-//! only get a proposal (`proposal.rs`).
+//! The ids of entries that were imported without a mapping depend on these headings, so the list must not change. Other
+//! headings only get a proposal (`proposal.rs`).
 
 use std::collections::BTreeMap;
 

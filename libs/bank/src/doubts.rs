@@ -21,8 +21,8 @@ const LABELS_MAX: usize = 8;
 /// A cell with more digits is a date, an account or an id.
 const LABEL_DIGITS_MAX: usize = 4;
 
-/// The order that reads all dates. If several do, it is the day first, unless another one gives more recent dates that are not after
-/// `latest`, or is the only one that stays before it.
+/// The order that reads all dates. If several do, it is the day first, unless another one gives more recent dates that
+/// are not after `latest`, or is the only one that stays before it.
 pub(crate) fn date_order(cells: &[&str], latest: Option<Date>) -> DateOrder {
     let range = |order| {
         let dates = cells.iter().map(|it| date(it, order));
@@ -54,8 +54,8 @@ fn dated<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Vec<(Row<'a>, Option<i6
         .collect()
 }
 
-/// The values of the unread columns that hold single short words, if nothing else in the table shows a direction. In any language, one
-/// of them can mean money out.
+/// The values of the unread columns that hold single short words, if nothing else in the table shows a direction. In
+/// any language, one of them can mean money out.
 pub(crate) fn possible_marks(layout: &Layout, reader: &Reader<'_>) -> BTreeSet<String> {
     let mut marks = BTreeSet::new();
     if reader.has_direction() {
@@ -128,8 +128,8 @@ pub(crate) fn unread_labels(layout: &Layout, reader: &Reader<'_>) -> Vec<Labels>
     all
 }
 
-/// The line of the first transaction that may be an unsigned debit, because earlier files had a usual word for money in where it has
-/// an unconfirmed value. That value can be empty, or too long for [`possible_marks`].
+/// The line of the first transaction that may be an unsigned debit, because earlier files had a usual word for money in
+/// where it has an unconfirmed value. That value can be empty, or too long for [`possible_marks`].
 pub(crate) fn unmarked_line(layout: &Layout, reader: &Reader<'_>, mapping: &Mapping) -> Option<u64> {
     let is_credit = |cell: &str| is_out(cell) == Some(false);
     if reader.has_direction() || !mapping.directions.keys().any(|it| is_credit(it)) {
@@ -172,8 +172,8 @@ pub(crate) fn unsigned_debit<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Opt
     None
 }
 
-/// Whether an unread column shows that money has left, or has the amounts of rows that would be skipped. A confirmed mapping is
-/// checked too, because its first file may have had no debit.
+/// Whether an unread column shows that money has left, or has the amounts of rows that would be skipped. A confirmed
+/// mapping is checked too, because its first file may have had no debit.
 pub(crate) fn has_unread_debits(layout: &Layout, reader: &Reader<'_>) -> bool {
     let rows = dated(layout, reader);
     let has_direction = reader.header.best(Column::Direction).is_some();

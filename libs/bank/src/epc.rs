@@ -21,8 +21,9 @@ pub struct Payment<'a> {
 }
 
 impl Payment<'_> {
-    /// The text to encode, in UTF-8 and with error correction level M. `None` if the format cannot express the payment, as in any
-    /// currency but the euro, to an account outside SEPA, or without the BIC that an account outside the EEA needs.
+    /// The text to encode, in UTF-8 and with error correction level M. `None` if the format cannot express the payment,
+    /// as in any currency but the euro, to an account outside SEPA, or without the BIC that an account outside the EEA
+    /// needs.
     pub fn qr_text(&self) -> Option<String> {
         let (bic, holder, iban, reference) = (self.bic, self.holder, self.iban, self.reference);
         let (euros, cents) = (self.amount / 100, self.amount % 100);

@@ -6,8 +6,8 @@ use iban::{BaseIban, IbanLike, ParseIbanError};
 
 /// An IBAN with correct check digits, in capitals and without spaces.
 ///
-/// That suffices for stored accounts and for those in statements, by which imported lines are recognized. An account that is entered or
-/// paid to also has to [fit its country](Self::fits_country).
+/// That suffices for stored accounts and for those in statements, by which imported lines are recognized. An account
+/// that is entered or paid to also has to [fit its country](Self::fits_country).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Iban(BaseIban);
 
@@ -19,8 +19,8 @@ impl Iban {
         text.parse().ok().map(Self)
     }
 
-    /// Whether it has the length and the structure that its country has registered. Some countries, such as Morocco, use IBANs without
-    /// having registered them: any of theirs fits.
+    /// Whether it has the length and the structure that its country has registered. Some countries, such as Morocco,
+    /// use IBANs without having registered them: any of theirs fits.
     pub fn fits_country(&self) -> bool {
         let checked = iban::Iban::try_from(self.0);
         matches!(checked, Ok(_) | Err(ParseIbanError::UnknownCountry(_)))

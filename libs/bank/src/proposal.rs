@@ -1,4 +1,5 @@
-//! The mapping that is proposed to a clerk, from the headings and the content of the columns. Nothing is booked by a proposal.
+//! The mapping that is proposed to a clerk, from the headings and the content of the columns. Nothing is booked by a
+//! proposal.
 
 use std::collections::BTreeSet;
 
@@ -26,7 +27,8 @@ struct Content<'a> {
     heading: String,
     /// One for each transaction.
     cells: Vec<&'a str>,
-    /// Whether all transactions, also the later ones, have a word for money in. A table with signs can have such a column too.
+    /// Whether all transactions, also the later ones, have a word for money in. A table with signs can have such a
+    /// column too.
     has_only_credits: bool,
 }
 

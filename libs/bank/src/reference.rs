@@ -46,9 +46,9 @@ impl Reference {
         (text.starts_with(PREFIX) && has_check_digits(&text)).then_some(Self(text))
     }
 
-    /// The references in a remittance text, each once. Banks break lines anywhere and join fields without a space, so everything but
-    /// letters and digits is ignored. The end of a reference is then unknown: one of [`Self::of_number`] is taken whatever follows it,
-    /// and any other has to end with a word.
+    /// The references in a remittance text, each once. Banks break lines anywhere and join fields without a space, so
+    /// everything but letters and digits is ignored. The end of a reference is then unknown: one of [`Self::of_number`]
+    /// is taken whatever follows it, and any other has to end with a word.
     pub fn find_in(text: &str) -> Vec<Self> {
         let (mut joined, mut word_ends) = (String::new(), Vec::new());
         for word in text.split(|it: char| !it.is_ascii_alphanumeric()) {

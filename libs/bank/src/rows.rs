@@ -130,7 +130,8 @@ impl<'a> Reader<'a> {
             Err(_) if !is_dated && !has_ids() => return Ok(Kind::Other),
             amount => amount?,
         };
-        // Banks leave the date of a pending entry empty, or write words there. A day and a year around a word are a date.
+        // Banks leave the date of a pending entry empty, or write words there. A day and a year around a word are a
+        // date.
         let numbers = day.split(|it: char| !it.is_ascii_digit());
         let numbers = numbers.filter(|it| !it.is_empty()).count();
         let is_notice = numbers < 2 || numbers > 2 && day.starts_with(char::is_alphabetic);

@@ -25,7 +25,8 @@ pub struct Statement {
     pub entries: Vec<Entry>,
     /// Number of the entries that the bank has not booked.
     pub pending: usize,
-    /// The other forms in which earlier releases, or earlier mappings of a table, have read an entry, by the entry's index.
+    /// The other forms in which earlier releases, or earlier mappings of a table, have read an entry, by the entry's
+    /// index.
     pub earlier: BTreeMap<usize, Vec<Entry>>,
 }
 

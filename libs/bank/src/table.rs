@@ -1,7 +1,7 @@
 //! The tables that banks export, and their reading into statements.
 //!
-//! A table is read by a mapping that a clerk has confirmed, or by known headings that leave no doubt. Payment references are searched
-//! in every cell.
+//! A table is read by a mapping that a clerk has confirmed, or by known headings that leave no doubt. Payment
+//! references are searched in every cell.
 
 use std::collections::{BTreeMap, BTreeSet};
 

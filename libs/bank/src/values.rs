@@ -103,7 +103,8 @@ pub(crate) fn decimal_point(cell: &str) -> Option<char> {
     (fraction.len() != 3 && fraction.bytes().all(|it| it.is_ascii_digit())).then_some(point)
 }
 
-/// Reads amounts such as `-1.234,50`, `1,234.50 EUR`, `12,00 S`, `12.00-` and `(12.00)`. `1.234` needs the table's `point`.
+/// Reads amounts such as `-1.234,50`, `1,234.50 EUR`, `12,00 S`, `12.00-` and `(12.00)`. `1.234` needs the table's
+/// `point`.
 pub(crate) fn signed(cell: &str, point: Option<char>) -> Option<i64> {
     let is_digit = |it: char| it.is_ascii_digit();
     let first = cell.find(is_digit).filter(|_| cell.len() <= AMOUNT_BYTES_MAX)?;

@@ -1,6 +1,7 @@
 //! Goal: a zipped statement takes little more memory than its largest part, whatever its texts and its encoding are.
 //!
-//! Method: the allocator records the peak while a file is read. It counts for all threads, so this program has one test.
+//! Method: the allocator records the peak while a file is read. It counts for all threads, so this program has one
+//! test.
 
 use std::io::{Cursor, Write};
 

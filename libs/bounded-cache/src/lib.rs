@@ -1,7 +1,7 @@
 //! Concurrent caches of limited size: `quick_cache`, configured for the simulator.
 //!
-//! By default its hasher is random, and its number of shards follows the machine's cores. Both are fixed here, so that the same calls
-//! evict the same entries in every run.
+//! By default its hasher is random, and its number of shards follows the machine's cores. Both are fixed here, so that
+//! the same calls evict the same entries in every run.
 
 use std::borrow::Borrow;
 use std::convert::Infallible;
@@ -12,8 +12,8 @@ use quick_cache::{OptionsBuilder, Weighter, sync};
 /// `quick_cache` uses fewer for a small cache.
 const SHARDS_MAX: usize = 16;
 
-/// Share of the entries that is reserved for those used repeatedly. The rest holds the newest ones: during a sale, most entries are
-/// needed a second time soon after the first, and then never again.
+/// Share of the entries that is reserved for those used repeatedly. The rest holds the newest ones: during a sale, most
+/// entries are needed a second time soon after the first, and then never again.
 const HOT_SHARE: f64 = 0.5;
 
 /// With room for only one entry, `quick_cache` would keep the first key for ever.
@@ -39,7 +39,8 @@ impl<K: Eq + Hash, V: Clone> Cache<K, V> {
         Self::with(options, entries_max.max(ENTRIES_MIN) as u64, |_| 1)
     }
 
-    /// A cache whose values weigh up to `weight_max` together. It has one shard, so that a single value can take nearly all of that.
+    /// A cache whose values weigh up to `weight_max` together. It has one shard, so that a single value can take nearly
+    /// all of that.
     pub fn weighted(weight_max: u64, weight: fn(&V) -> u64) -> Self {
         let mut options = OptionsBuilder::new();
         options.shards(1).hot_allocation(0.97);
@@ -67,8 +68,8 @@ impl<K: Eq + Hash, V: Clone> Cache<K, V> {
         self.0.insert(key, value);
     }
 
-    /// The cached value, or else the result of `compute`, which is inserted. Concurrent calls for the same key block until one of them
-    /// has computed it; calls for other keys do not.
+    /// The cached value, or else the result of `compute`, which is inserted. Concurrent calls for the same key block
+    /// until one of them has computed it; calls for other keys do not.
     pub fn get_or_insert_with<Q>(&self, key: &Q, compute: impl FnOnce() -> V) -> V
     where
         Q: Eq + Hash + ToOwned<Owned = K> + ?Sized,

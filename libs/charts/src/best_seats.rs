@@ -1,7 +1,7 @@
 //! Location of each section's best seats, for the search for adjacent seats.
 //!
-//! A plan can name the best row of a block. Otherwise it is the one from which people see the stage whole, without looking up: some
-//! rows from the front near the stage, and the front row further away and in small halls.
+//! A plan can name the best row of a block. Otherwise it is the one from which people see the stage whole, without
+//! looking up: some rows from the front near the stage, and the front row further away and in small halls.
 
 use std::collections::BTreeMap;
 
@@ -11,14 +11,16 @@ use crate::{Hall, Places, Point, Section, grid};
 const HALF_SEAT: f64 = 26.0;
 /// From the focus, in centimetres. In a deep hall, nearer seats are too near.
 const GOOD_DISTANCE: f64 = 600.0;
-/// Between the first and the last row of a deep hall, in centimetres. In others, people sit in front because there is little behind.
+/// Between the first and the last row of a deep hall, in centimetres. In others, people sit in front because there is
+/// little behind.
 const DEEP: f64 = 1_500.0;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct BestSeats {
     /// Index of the row in the section.
     pub row: u16,
-    /// How much further the middle of this row is from the focus than that of the nearest section of the category, in half seats.
+    /// How much further the middle of this row is from the focus than that of the nearest section of the category, in
+    /// half seats.
     pub behind: u16,
 }
 

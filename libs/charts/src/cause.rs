@@ -1,6 +1,7 @@
 //! Causes of faults and of an import's notes: a code, its values, and the English text.
 //!
-//! In JSON a cause is `{"code": "count_invalid", "max": 2000}`. The API returns it, so the names of variants and fields never change.
+//! In JSON a cause is `{"code": "count_invalid", "max": 2000}`. The API returns it, so the names of variants and fields
+//! never change.
 
 use std::fmt;
 
@@ -16,7 +17,8 @@ const NAME_STAGE: &str = "If that is wrong, name the side of the stage (--stage 
 /// Each line has a variant and the arguments of `write!` for its text.
 macro_rules! causes {
     ($($name:ident $({ $($field:ident: $kind:ty),* })? => $text:literal $(, $argument:expr)*;)*) => {
-        /// What is wrong with a hall plan, or what its import guessed. It is displayed as an English sentence without a full stop.
+        /// What is wrong with a hall plan, or what its import guessed. It is displayed as an English sentence without a
+        /// full stop.
         #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
         #[serde(tag = "code", rename_all = "snake_case")]
         pub enum Cause {

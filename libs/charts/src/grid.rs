@@ -3,8 +3,8 @@
 //! Two chairs get cells side by side only if they are neighbours: an aisle, or chairs of another category between them,
 //! leave an empty cell. So a search for adjacent seats in the grid never offers two chairs with something between them.
 //!
-//! Rows are shifted so that chairs behind each other have about the same column. The search prefers the middle of the grid
-//! and needs that for groups in two rows.
+//! Rows are shifted so that chairs behind each other have about the same column. The search prefers the middle of the
+//! grid and needs that for groups in two rows.
 
 use crate::{Chair, GridRow, Point, SECTION_CELLS_MAX};
 
@@ -159,7 +159,8 @@ pub(crate) fn middle(chairs: &[Chair]) -> Point {
 }
 
 /// Keeps the given order, which is right for curves of any shape, unless the way along the chairs becomes shorter when
-/// they are sorted by their distance from one end: drawing programs also write them in the order in which they were drawn.
+/// they are sorted by their distance from one end: drawing programs also write them in the order in which they were
+/// drawn.
 fn sort_along(chairs: &mut Vec<Chair>) {
     let Some(first) = chairs.first().map(|chair| chair.at) else {
         return;

@@ -2,7 +2,8 @@
 
 use unicode_normalization::char::is_combining_mark;
 
-/// Whether a text shows anything: names of spaces and invisible signs only would stand on tickets and in mails as nothing.
+/// Whether a text shows anything: names of spaces and invisible signs only would stand on tickets and in mails as
+/// nothing.
 pub fn is_visible(text: &str) -> bool {
     !text.chars().all(|letter| {
         letter.is_whitespace() || letter.is_control() || is_invisible(letter) || is_combining_mark(letter)

@@ -1,9 +1,9 @@
 //! Hall plans ("charts"): which chairs a hall has, where they stand, and what is painted on them.
 //!
 //! A [`Chart`] is a document in JSON that describes rows as lines, arcs or single points, in centimetres. [`Hall::new`]
-//! checks it and calculates every chair. Each block is divided into *sections*, one for each price category, and a section
-//! is a grid of cells, because the ledger sells rectangular sections: cells without a chair, at aisles and at the ends of
-//! short rows, are absent there. So two cells side by side are always two chairs side by side.
+//! checks it and calculates every chair. Each block is divided into *sections*, one for each price category, and a
+//! section is a grid of cells, because the ledger sells rectangular sections: cells without a chair, at aisles and at
+//! the ends of short rows, are absent there. So two cells side by side are always two chairs side by side.
 //!
 //! A chart contains no price, no state of a sale and no person, so one chart serves many events.
 //!
@@ -30,8 +30,8 @@
 //! | `formats` | import and export: pretix, tables, SVG |
 //! | `halls` | four invented halls |
 //!
-//! The results are the same on every machine: they depend on integers, on arithmetic that IEEE 754 defines exactly, and on
-//! `libm` instead of the system's sine.
+//! The results are the same on every machine: they depend on integers, on arithmetic that IEEE 754 defines exactly, and
+//! on `libm` instead of the system's sine.
 //!
 //! A plan is translated once, when its event is created, and the ledger never reads positions or labels. Its search
 //! treats an absent cell like a sold one. Coordinates in the ledger could rank seats by distance, but would slow every

@@ -1,5 +1,5 @@
-//! Limits of a hall plan. They hold for every format, and bound the memory and the time that a plan takes: about 256 MiB and
-//! some seconds for the largest one. The largest stadiums have 150,000 seats.
+//! Limits of a hall plan. They hold for every format, and bound the memory and the time that a plan takes: about 256
+//! MiB and some seconds for the largest one. The largest stadiums have 150,000 seats.
 
 use crate::{Cause, Counted, Fault, Point, TextField};
 

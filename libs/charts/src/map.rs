@@ -1,7 +1,8 @@
 //! The hall as the map on the shop's page reads it (`web/assets/shop/hall.js`).
 //!
 //! A stadium has 70,000 chairs, and buyers wait for them on phones. So columns and numbers are written as runs, and
-//! positions as second differences, which are almost always -1, 0 or 1: compressed, a chair takes less than half a byte.
+//! positions as second differences, which are almost always -1, 0 or 1: compressed, a chair takes less than half a
+//! byte.
 
 use serde::Serialize;
 use serde_json::{Map, Value, json};

@@ -1,8 +1,9 @@
 //! The way from a door to a chair: along the aisles, and then along the row, in front of it.
 //!
-//! The floor is divided into squares. Those under chairs and between neighbours are closed, and those close to chairs are the
-//! gaps between rows, in which people walk only as far as they must. The cheapest way (A*, Hart, Nilsson and Raphael, 1968)
-//! therefore leads through the aisles without any need to draw them. It crosses a row only if there is no way round it.
+//! The floor is divided into squares. Those under chairs and between neighbours are closed, and those close to chairs
+//! are the gaps between rows, in which people walk only as far as they must. The cheapest way (A*, Hart, Nilsson and
+//! Raphael, 1968) therefore leads through the aisles without any need to draw them. It crosses a row only if there is
+//! no way round it.
 //!
 //! One search finds the ways to all chairs of a row, for little more than the way to one of them.
 
@@ -54,8 +55,8 @@ const STEPS: [(i32, i32, u32); 8] = [
 type Square = (i32, i32);
 
 impl Hall {
-    /// The ways to a chair, and to the chairs beside it that are reached through the same door. Each consists of its corners, the
-    /// door first, and is empty if the hall has no doors. The result is the same for each of these chairs.
+    /// The ways to a chair, and to the chairs beside it that are reached through the same door. Each consists of its
+    /// corners, the door first, and is empty if the hall has no doors. The result is the same for each of these chairs.
     pub fn ways<'a>(&self, section: &'a Section, chair: &Chair) -> Vec<(&'a Chair, Vec<Point>)> {
         let Places::Seated { rows, .. } = &section.places else {
             return Vec::new();
@@ -197,7 +198,8 @@ impl Floor {
         }
     }
 
-    /// Raises the costs round an obstacle. Distances are compared as squared integers, because this loop is a third of the work.
+    /// Raises the costs round an obstacle. Distances are compared as squared integers, because this loop is a third of
+    /// the work.
     fn cover(&mut self, obstacle: Point) {
         let [closed, gap] = [RADIUS, GAP_RADIUS].map(|radius| (radius * radius) as i64);
         let [columns, lines] = self.ranges_near(obstacle, GAP_RADIUS);
@@ -216,7 +218,8 @@ impl Floor {
         }
     }
 
-    /// The squares from which a chair is reached: the open ones before it, or else those on any side. Its own is the last resort.
+    /// The squares from which a chair is reached: the open ones before it, or else those on any side. Its own is the
+    /// last resort.
     fn entries(&self, chair: Point, front: (f64, f64)) -> Vec<Square> {
         let length = (front.0 * front.0 + front.1 * front.1).sqrt().max(1.0);
         let reach = RADIUS + 1.5 * f64::from(self.side);
@@ -258,8 +261,8 @@ impl Floor {
         ]
     }
 
-    /// Closes the squares whose middles lie inside a polygon: in each line of squares those between its first and its second
-    /// crossing with the polygon, its third and its fourth, and so on.
+    /// Closes the squares whose middles lie inside a polygon: in each line of squares those between its first and its
+    /// second crossing with the polygon, its third and its fourth, and so on.
     fn close<'a>(&mut self, outlines: impl Iterator<Item = &'a [Point]>) {
         let mut spans = Vec::new();
         for outline in outlines {
@@ -279,8 +282,8 @@ impl Floor {
         }
     }
 
-    /// Where a side of a polygon crosses the lines of squares: the index of the first square behind it, which is on the next
-    /// line if there is none.
+    /// Where a side of a polygon crosses the lines of squares: the index of the first square behind it, which is on the
+    /// next line if there is none.
     fn crossings(&self, from: Point, to: Point) -> impl Iterator<Item = usize> {
         let (first, side) = (self.middle((0, 0)), self.side);
         let line = move |y: i32| (y - first.y + side - 1).div_euclid(side);
@@ -319,8 +322,8 @@ impl Floor {
         chairs.iter().zip(ends).map(way).collect()
     }
 
-    /// Returns the step from each square to its predecessor, and the cheapest entry of each chair. `entries` are sorted, and have the numbers of
-    /// their chairs.
+    /// Returns the step from each square to its predecessor, and the cheapest entry of each chair. `entries` are
+    /// sorted, and have the numbers of their chairs.
     fn search(&self, start: Square, entries: &[(Square, usize)], chairs: usize) -> (Vec<[i8; 2]>, Vec<Option<Square>>) {
         let bounds = |axis: fn(&(Square, usize)) -> i32| {
             let values = || entries.iter().map(axis);
@@ -376,7 +379,8 @@ impl Floor {
         (before, ends)
     }
 
-    /// Leaves out corners at which the way hardly turns (Douglas and Peucker, 1973), unless the way would touch a chair.
+    /// Leaves out corners at which the way hardly turns (Douglas and Peucker, 1973), unless the way would touch a
+    /// chair.
     fn simplified(&self, way: &[Point]) -> Vec<Point> {
         const TOLERANCE: f64 = 30.0;
         let mut corners: Vec<Point> = way.first().copied().into_iter().collect();

@@ -1,4 +1,5 @@
-//! Goal: files as theatres have them are read as people mean them, or refused with what to do. Nothing is misread silently.
+//! Goal: files as theatres have them are read as people mean them, or refused with what to do. Nothing is misread
+//! silently.
 //! Method: small files with one trouble each, and the hall as a line of text.
 
 use charts::Places;

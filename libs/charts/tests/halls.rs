@@ -1,5 +1,5 @@
-//! Goal: a hall's grid says the truth about the hall: every chair is in one cell, and chairs in neighbouring cells stand side
-//! by side. Method: the four example halls and an invented seating plan of pretix.
+//! Goal: a hall's grid says the truth about the hall: every chair is in one cell, and chairs in neighbouring cells
+//! stand side by side. Method: the four example halls and an invented seating plan of pretix.
 
 use std::collections::BTreeSet;
 

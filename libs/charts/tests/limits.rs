@@ -1,5 +1,6 @@
 //! Goal: a plan of at most 4 MiB ends with a hall or with a refusal that names the cause, in bounded memory.
-//! Method: each test describes something small that used to grow: to gigabytes, or to hours of work. An allocator counts.
+//! Method: each test describes something small that used to grow: to gigabytes, or to hours of work. An allocator
+//! counts.
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 

@@ -1,7 +1,8 @@
-//! Goal: the line from the door to a chair is a way that people can walk: it touches no chair and passes between no neighbours.
+//! Goal: the line from the door to a chair is a way that people can walk: it touches no chair and passes between no
+//! neighbours.
 //!
-//! Method: the ways to many chairs of the example halls, the same ones in each run, compared with all chairs of the floor. With
-//! `WAYS=ways.json` they are written to a file.
+//! Method: the ways to many chairs of the example halls, the same ones in each run, compared with all chairs of the
+//! floor. With `WAYS=ways.json` they are written to a file.
 
 use charts::halls::Example;
 use charts::{Chair, Hall, Places, Point, Section};

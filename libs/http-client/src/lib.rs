@@ -2,8 +2,8 @@
 //!
 //! It is used by tests, and by the load generator, which runs on the servers' machine and takes its CPU time from them.
 //! That is why it is not a library such as `reqwest`: a request costs one buffered write, one parse (`httparse`) and no
-//! allocation. It supports `Content-Length` and chunked bodies, and no host names, proxies or redirects. Nodes and commands
-//! use `service-client`.
+//! allocation. It supports `Content-Length` and chunked bodies, and no host names, proxies or redirects. Nodes and
+//! commands use `service-client`.
 
 mod connection;
 mod pool;

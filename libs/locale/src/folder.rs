@@ -18,8 +18,8 @@ pub struct Folder {
     pub(crate) codes: Vec<String>,
     /// By language code and table.
     sources: BTreeMap<String, BTreeMap<String, String>>,
-    /// Files and messages that are ignored. They are no errors, because a release can remove a message or a variable, and a node
-    /// must still start.
+    /// Files and messages that are ignored. They are no errors, because a release can remove a message or a variable,
+    /// and a node must still start.
     pub warnings: Vec<String>,
 }
 

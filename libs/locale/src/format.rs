@@ -31,11 +31,11 @@ pub fn numeric_date(language: Language, iso: &str) -> String {
     }
 }
 
-/// A seat as it is painted in the hall, as in `F 12`. Where rows have numbers too, `words` for row and seat tell them apart:
-/// `Row 3, Seat 12`.
+/// A seat as it is painted in the hall, as in `F 12`. Where rows have numbers too, `words` for row and seat tell them
+/// apart: `Row 3, Seat 12`.
 ///
-/// Every page, mail and file that names a seat uses this text. `chairName` in `web/assets/shop/seats.js` writes the same in
-/// browsers, and `seatName` in `web/assets/gate/texts.js` on the phones of stewards.
+/// Every page, mail and file that names a seat uses this text. `chairName` in `web/assets/shop/seats.js` writes the
+/// same in browsers, and `seatName` in `web/assets/gate/texts.js` on the phones of stewards.
 pub fn chair_name(row: &str, seat: &str, [row_word, seat_word]: [&str; 2]) -> String {
     if has_number(row) {
         format!("{row_word}\u{a0}{row}, {seat_word}\u{a0}{seat}")
@@ -109,8 +109,8 @@ pub fn for_scripts(language: Language) -> String {
 
 /// A price, for example `€68`, `€68.50` or `68,50 €`. Whole amounts have no decimals.
 ///
-/// `amount` is in the currency's minor units, `currency` its ISO 4217 code. `price` in `web/assets/shop/page.js` writes the same
-/// in browsers.
+/// `amount` is in the currency's minor units, `currency` its ISO 4217 code. `price` in `web/assets/shop/page.js` writes
+/// the same in browsers.
 pub fn price(language: Language, amount: u64, currency: &str) -> String {
     let (f, unit) = (FormatTexts::of(language), 10u64.pow(decimals(currency)));
     let text = if amount.is_multiple_of(unit) {
@@ -128,14 +128,16 @@ pub fn price(language: Language, amount: u64, currency: &str) -> String {
     fill(pattern, &[&text, sign])
 }
 
-/// A balance or a difference: as [`price`], with a minus sign if it is negative. The currency's code may be in lower case.
+/// A balance or a difference: as [`price`], with a minus sign if it is negative. The currency's code may be in lower
+/// case.
 pub fn signed_price(language: Language, amount: i128, currency: &str) -> String {
     let sign = if amount < 0 { "-" } else { "" };
     let size = u64::try_from(amount.unsigned_abs()).unwrap_or(u64::MAX);
     format!("{sign}{}", price(language, size, &currency.to_ascii_uppercase()))
 }
 
-/// The price of a ticket: as [`price`], or `free`. `ticketPrice` in `web/assets/shop/page.js` writes the same in browsers.
+/// The price of a ticket: as [`price`], or `free`. `ticketPrice` in `web/assets/shop/page.js` writes the same in
+/// browsers.
 pub fn ticket_price(language: Language, amount: u64, currency: &str) -> String {
     match amount {
         0 => FormatTexts::of(language).free.to_owned(),
@@ -173,8 +175,8 @@ pub struct LocalTime {
 }
 
 impl LocalTime {
-    /// `ms` counts from the Unix epoch, and `zone` is an IANA name, as in `Europe/Berlin`, or empty. Times after the year 9999 are shown
-    /// as its end.
+    /// `ms` counts from the Unix epoch, and `zone` is an IANA name, as in `Europe/Berlin`, or empty. Times after the
+    /// year 9999 are shown as its end.
     pub fn new(ms: impl Into<u64>, zone: &str) -> Self {
         let ms = i64::try_from(ms.into()).unwrap_or(i64::MAX);
         let time = jiff::Timestamp::from_millisecond(ms).unwrap_or(jiff::Timestamp::MAX);
@@ -204,7 +206,8 @@ impl LocalTime {
         fill(pattern, &[&weekday, &self.time.day().to_string(), &month])
     }
 
-    /// What the clock at the venue shows, in milliseconds since 1970 as if it showed UTC: for spreadsheets, which know no time zones.
+    /// What the clock at the venue shows, in milliseconds since 1970 as if it showed UTC: for spreadsheets, which know
+    /// no time zones.
     pub fn clock_ms(&self) -> u64 {
         let offset = i64::from(self.time.offset().seconds()) * 1_000;
         let shown = self.time.timestamp().as_millisecond() + offset;
@@ -257,7 +260,8 @@ impl LocalTime {
         fill(FormatTexts::of(language).date, &[&self.day(language), &year])
     }
 
-    /// `20:10`, or `20:10 UTC`. If the clock shows the same time twice in that night, words follow that say which one it is.
+    /// `20:10`, or `20:10 UTC`. If the clock shows the same time twice in that night, words follow that say which one
+    /// it is.
     pub fn clock(&self, language: Language) -> String {
         let f = FormatTexts::of(language);
         let parts = ["%H", "%M", "%-I", "%p"].map(|part| self.time.strftime(part).to_string());

@@ -17,8 +17,8 @@ use crate::texts::FormatTexts;
 pub(crate) const BUILT_IN: [&str; 5] = ["en", "de", "en-US", "es", "fr"];
 pub(crate) const LANGUAGES_MAX: usize = 64;
 
-/// A language in which this process writes to people, and their region if it has another format of numbers (ADR 0104). The numbers
-/// mean nothing to other processes.
+/// A language in which this process writes to people, and their region if it has another format of numbers (ADR 0104).
+/// The numbers mean nothing to other processes.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub struct Language {
     /// Position in [`Folder::codes`].
@@ -59,8 +59,8 @@ impl Language {
         Self::all().find(|known| known.code().eq_ignore_ascii_case(code))
     }
 
-    /// The closest language: `de` for `de-AT`, `zh-Hant` for `zh-TW`, and `pt-BR` for `pt` if there is no other. `es-MX` has the texts
-    /// of `es` and the numbers of Mexico.
+    /// The closest language: `de` for `de-AT`, `zh-Hant` for `zh-TW`, and `pt-BR` for `pt` if there is no other.
+    /// `es-MX` has the texts of `es` and the numbers of Mexico.
     pub fn parse(code: &str) -> Option<Self> {
         let code = code.trim();
         Self::find(code).or_else(|| {
@@ -112,7 +112,8 @@ impl Language {
         }
     }
 
-    /// The format of CLDR, with the separators that the texts state. Those of a more general language apply only if they fit.
+    /// The format of CLDR, with the separators that the texts state. Those of a more general language apply only if
+    /// they fit.
     fn own_numbers(self) -> NumberFormat {
         let (mut format, f) = (NumberFormat::of_tag(self.code()), FormatTexts::of(self));
         let is_stated = |id| {

@@ -19,7 +19,8 @@ pub(crate) fn ancestors(tag: &str) -> Vec<DataLocale> {
     all
 }
 
-/// The positions of the known languages that are among these ancestors, the nearest first. `known` has the ancestors of each.
+/// The positions of the known languages that are among these ancestors, the nearest first. `known` has the ancestors of
+/// each.
 pub(crate) fn among<'a>(ancestors: &'a [DataLocale], known: &'a [Vec<DataLocale>]) -> impl Iterator<Item = usize> + 'a {
     let position = |ancestor| known.iter().position(|it| it.first() == Some(ancestor));
     ancestors.iter().filter_map(position)

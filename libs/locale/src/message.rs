@@ -1,7 +1,7 @@
 //! Formatting of Fluent messages.
 //!
-//! Values are passed as text and appear unchanged. A value that is a whole number, with or without separators, also selects
-//! by plural rules.
+//! Values are passed as text and appear unchanged. A value that is a whole number, with or without separators, also
+//! selects by plural rules.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -109,8 +109,8 @@ impl Translation {
 pub struct Message<const N: usize>(&'static Translation);
 
 impl<const N: usize> Message<N> {
-    /// The message for `fill` in `web/assets/shop/page.js`: a text with `{0}`, `{1}` for the values. With plural forms it is JSON,
-    /// which has the position of the number, and sample numbers for each form.
+    /// The message for `fill` in `web/assets/shop/page.js`: a text with `{0}`, `{1}` for the values. With plural forms
+    /// it is JSON, which has the position of the number, and sample numbers for each form.
     pub fn template(self) -> &'static str {
         self.0.text()
     }

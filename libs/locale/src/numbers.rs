@@ -31,8 +31,8 @@ impl NumberFormat {
         }
     }
 
-    /// Whether the readers of one format understand the other. A different separator of groups alone misleads nobody, and in Austria
-    /// prices have another one than other numbers.
+    /// Whether the readers of one format understand the other. A different separator of groups alone misleads nobody,
+    /// and in Austria prices have another one than other numbers.
     pub fn reads_like(&self, other: &Self) -> bool {
         (&self.decimal, self.has_lakhs) == (&other.decimal, other.has_lakhs)
     }

@@ -1,7 +1,7 @@
 //! Stored form of a language, for `#[serde(flatten, with = "locale::stored")]`.
 //!
-//! Earlier releases refuse a record whose `language` is neither `en` nor `de`, so any other one is in `locale`. A record also
-//! stays readable after the operator has removed its language.
+//! Earlier releases refuse a record whose `language` is neither `en` nor `de`, so any other one is in `locale`. A
+//! record also stays readable after the operator has removed its language.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 

@@ -27,7 +27,8 @@ impl Table {
         language.lineage().any(|it| self.sources(it).next().is_some())
     }
 
-    /// Differences between a built-in translation and the English file: missing and unknown messages, and wrong variables.
+    /// Differences between a built-in translation and the English file: missing and unknown messages, and wrong
+    /// variables.
     pub fn differences(&self, code: &str) -> Vec<String> {
         let [english, translated] = ["en", code].map(|it| parse(self.built_in(it).unwrap_or("")));
         let unusable = translated.iter().filter_map(|(id, it)| self.check(id, it).err());

@@ -1,7 +1,8 @@
 //! Owners of the domains of email addresses, for the draw of a waiting room and for the fraud review.
 //!
-//! The owner of a private domain has any number of addresses, so they form one *group*. Providers and universities give addresses to
-//! unrelated people, and have no group. A listed domain thus has unlimited entries in a draw: `data/README.md` says what may be listed.
+//! The owner of a private domain has any number of addresses, so they form one *group*. Providers and universities give
+//! addresses to unrelated people, and have no group. A listed domain thus has unlimited entries in a draw:
+//! `data/README.md` says what may be listed.
 //!
 //! Hosts are in lower-case ASCII (punycode). A lookup allocates nothing.
 
@@ -65,8 +66,8 @@ impl MailDomains {
         }
     }
 
-    /// The domain that names the host's group: a customer's subdomain at a provider, or else the registrable domain. `None` for
-    /// providers and universities.
+    /// The domain that names the host's group: a customer's subdomain at a provider, or else the registrable domain.
+    /// `None` for providers and universities.
     pub fn group<'a>(&self, host: &'a str) -> Option<&'a str> {
         if self.owner(host) != Owner::Private {
             return None;

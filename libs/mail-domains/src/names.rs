@@ -14,7 +14,8 @@ pub(crate) fn child_of<'a>(domain: &str, host: &'a str) -> Option<&'a str> {
     with_parents(host).find(|name| parent(name) == Some(domain))
 }
 
-/// The domain that was bought from a registry, by the ICANN section of the Public Suffix List. `None` if the host is a suffix itself.
+/// The domain that was bought from a registry, by the ICANN section of the Public Suffix List. `None` if the host is a
+/// suffix itself.
 ///
 /// The private section does not count, because it has services that give away subdomains.
 pub(crate) fn registrable(host: &str) -> Option<&str> {

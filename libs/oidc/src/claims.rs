@@ -100,8 +100,9 @@ impl Profile {
         self.others.get("tid")?.as_str()
     }
 
-    /// Whether the provider states that the address belongs to the person. Apple and others write the boolean as a text. Entra
-    /// never states it; its claim `xms_edov` means that the address belongs to a domain of the person's organization.
+    /// Whether the provider states that the address belongs to the person. Apple and others write the boolean as a
+    /// text. Entra never states it; its claim `xms_edov` means that the address belongs to a domain of the person's
+    /// organization.
     pub(crate) fn is_email_verified(&self) -> Option<bool> {
         let stated = self.email_verified.as_ref();
         let stated = stated.or_else(|| self.others.get("xms_edov"))?;
@@ -142,8 +143,8 @@ impl Profile {
 
 /// The texts of the claim with this name, or else at a dotted path like `realm_access.roles`: one, or a list.
 ///
-/// Zitadel's map of roles to organizations gives `ROLE@ORGANIZATION_ID`. A role's name alone proves nothing there, because every
-/// organization that shares the project assigns its roles itself.
+/// Zitadel's map of roles to organizations gives `ROLE@ORGANIZATION_ID`. A role's name alone proves nothing there,
+/// because every organization that shares the project assigns its roles itself.
 fn texts_at(claims: &BTreeMap<String, Value>, path: &str) -> Vec<String> {
     let mut names = path.split('.');
     let first = names.next().and_then(|name| claims.get(name));

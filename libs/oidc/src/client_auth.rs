@@ -17,8 +17,8 @@ pub(crate) enum Method {
 }
 
 impl Method {
-    /// The methods to try. Providers announce what they know, but some accept only one of these from each client, and some read
-    /// the header without undoing the encoding, which changes secrets with signs such as `+`.
+    /// The methods to try. Providers announce what they know, but some accept only one of these from each client, and
+    /// some read the header without undoing the encoding, which changes secrets with signs such as `+`.
     pub(crate) fn of_provider(announced: Option<&[String]>) -> Vec<Self> {
         let methods = [(Self::Basic, "client_secret_basic"), (Self::Post, "client_secret_post")];
         let is_known = |name: &str| announced.is_none_or(|names| names.iter().any(|known| known == name));
@@ -38,8 +38,8 @@ impl Method {
         match self {
             Self::None => fields.push(("client_id", client_id)),
             Self::Post => fields.extend([("client_id", client_id), ("client_secret", client_secret)]),
-            // Without `client_id` in the form, which Okta takes for a second way to identify the client. Both parts are encoded,
-            // so that they can contain colons.
+            // Without `client_id` in the form, which Okta takes for a second way to identify the client. Both parts are
+            // encoded, so that they can contain colons.
             Self::Basic => {
                 let pair = STANDARD.encode(format!("{}:{}", escape(client_id), escape(client_secret)));
                 authorization = Some(format!("Basic {pair}"));

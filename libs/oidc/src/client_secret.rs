@@ -71,7 +71,8 @@ mod tests {
 
     use super::*;
 
-    /// The parts of Apple's secret: <https://developer.apple.com/documentation/accountorganizationaldatasharing/creating-a-client-secret>.
+    /// The parts of Apple's
+    /// secret: <https://developer.apple.com/documentation/accountorganizationaldatasharing/creating-a-client-secret>.
     #[test]
     fn apples_secret_is_a_signed_statement_of_the_team_about_the_client() {
         let random = SystemRandom::new();

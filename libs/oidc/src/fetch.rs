@@ -121,8 +121,8 @@ impl Provider {
         self.fetch_keys(FETCH_PAUSE).await
     }
 
-    /// Fetches the keys now and after each `interval`, so that a withdrawn key loses its trust. A failure keeps the known keys.
-    /// It never returns.
+    /// Fetches the keys now and after each `interval`, so that a withdrawn key loses its trust. A failure keeps the
+    /// known keys. It never returns.
     pub async fn refresh_keys_every(self: Arc<Self>, interval: Duration) {
         loop {
             if let Err(error) = self.fetch_keys(FETCH_PAUSE.min(interval)).await {

@@ -69,7 +69,8 @@ impl Provider {
         Ok(format!("{endpoint}{separator}{query}"))
     }
 
-    /// Exchanges the code that the browser has brought back for the person's identity. The caller has compared the state.
+    /// Exchanges the code that the browser has brought back for the person's identity. The caller has compared the
+    /// state.
     pub async fn finish(
         &self,
         login: &Login,

@@ -59,8 +59,8 @@ impl Issuer {
         self.is_same(stated) || pattern.is_some_and(|pattern| fits(pattern, stated, tenant))
     }
 
-    /// Whether a key may sign tokens with this issuer. Entra publishes the keys of all organizations together, and states with
-    /// each for whose tokens it is.
+    /// Whether a key may sign tokens with this issuer. Entra publishes the keys of all organizations together, and
+    /// states with each for whose tokens it is.
     pub(crate) fn is_signed_by(&self, key_issuer: Option<&str>, stated: &str, tenant: Option<&str>) -> bool {
         let is_of_key = |issuer: &str| issuer == stated || fits(issuer, stated, tenant);
         self.pattern.is_none() || key_issuer.is_some_and(is_of_key)

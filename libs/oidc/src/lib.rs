@@ -1,8 +1,8 @@
 //! OpenID Connect (OpenID Connect Core 1.0): people sign in at another identity provider, and its tokens are accepted.
 //!
-//! [`Provider`] verifies tokens with the provider's published keys (RS256 or ES256), which it fetches again when a token names an
-//! unknown one, so that the provider can replace its keys at any time. The authorization code flow uses PKCE (RFC 7636).
-//! Nothing here creates sessions: the caller decides what an [`Identity`] may do.
+//! [`Provider`] verifies tokens with the provider's published keys (RS256 or ES256), which it fetches again when a
+//! token names an unknown one, so that the provider can replace its keys at any time. The authorization code flow uses
+//! PKCE (RFC 7636). Nothing here creates sessions: the caller decides what an [`Identity`] may do.
 
 #![cfg_attr(madsim, allow(dead_code, reason = "the simulator has no identity providers"))]
 

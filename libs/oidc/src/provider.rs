@@ -90,8 +90,8 @@ impl Provider {
         token::verify(&keys, token, &expected)
     }
 
-    /// What the provider's claims are good for. An organization that anyone can open must neither state somebody else's address nor
-    /// appoint staff.
+    /// What the provider's claims are good for. An organization that anyone can open must neither state somebody else's
+    /// address nor appoint staff.
     pub(crate) fn trust(&self) -> Trust<'_> {
         let settings = &self.settings;
         let is_one_organization = !self.issuer.is_for_all_organizations();

@@ -254,7 +254,8 @@ mod tests {
         assert!(matches!(judge(&forged), Err(TokenError::Invalid(_))));
         let new = signed(json!({"alg": "ES256", "kid": "b"}));
         assert_eq!(judge(&new), Err(TokenError::KeyUnknown));
-        // Without ids, a new key cannot be told from a wrong signature. Nobody could sign in until the node was restarted.
+        // Without ids, a new key cannot be told from a wrong signature. Nobody could sign in until the node was
+        // restarted.
         let new = token(&other, json!({"alg": "ES256"}), |_| ());
         assert_eq!(judge(&new), Err(TokenError::KeyUnknown));
         for text in ["", "a", "a.b", "a.b.c", &"A".repeat(20_000)] {

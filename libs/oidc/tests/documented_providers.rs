@@ -1,8 +1,8 @@
 //! Goal: people can sign in at the identity providers that organizers use.
 //!
 //! Method: `providers/` has a document for each, written from the provider's documentation, whose address is in it: its
-//! configuration and keys, what its tokens state, and what its token endpoint refuses. A server with this behaviour stands in
-//! for the provider.
+//! configuration and keys, what its tokens state, and what its token endpoint refuses. A server with this behaviour
+//! stands in for the provider.
 
 mod stand_in;
 

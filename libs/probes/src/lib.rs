@@ -1,8 +1,8 @@
 //! Hooks of tests in production code: coverage marks on rare branches ([`reached`]), bugs that a run can plant
 //! ([`planted!`]), and small limits ([`limit`]).
 //!
-//! They work only with debug assertions. In `release` and `dist`, `planted!` is the constant `false` and [`reached`] does
-//! nothing, so that no code of a planted bug is in a shipped binary.
+//! They work only with debug assertions. In `release` and `dist`, `planted!` is the constant `false` and [`reached`]
+//! does nothing, so that no code of a planted bug is in a shipped binary.
 //!
 //! All state belongs to the calling thread. A simulated run has one thread, and each property test has its own.
 

@@ -6,7 +6,8 @@ thread_local! {
     static ARE_SMALL: Cell<bool> = const { Cell::new(false) };
 }
 
-/// The value of a limit: `small` after [`use_small_limits`], and otherwise `real`. Without debug assertions it is always `real`.
+/// The value of a limit: `small` after [`use_small_limits`], and otherwise `real`. Without debug assertions it is
+/// always `real`.
 #[inline(always)]
 pub fn limit<T>(real: T, small: T) -> T {
     if cfg!(debug_assertions) && ARE_SMALL.get() {

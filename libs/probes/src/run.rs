@@ -21,8 +21,8 @@ pub fn plant(bug: Bug) {
     PLANTED.set(Some(bug));
 }
 
-/// Sets how to find out whether the running code imitates an earlier release, which does not contain the bugs of the area
-/// `upgrades`. The first call in a thread counts.
+/// Sets how to find out whether the running code imitates an earlier release, which does not contain the bugs of the
+/// area `upgrades`. The first call in a thread counts.
 pub fn imitate_earlier_release_where(is_earlier: IsEarlierRelease) {
     IS_EARLIER_RELEASE.with(|known| {
         known.get_or_init(|| is_earlier);
@@ -84,7 +84,8 @@ pub fn without_counting<T>(work: impl FnOnce() -> T) -> T {
     result
 }
 
-/// For planted bugs: a number below `bound` that differs from call to call, with the same sequence in each run of a seed.
+/// For planted bugs: a number below `bound` that differs from call to call, with the same sequence in each run of a
+/// seed.
 pub fn random_below(bound: usize) -> usize {
     NUMBERS_DRAWN.set(NUMBERS_DRAWN.get() + 1);
     let mixed = NUMBERS_DRAWN.get().wrapping_mul(0x9e37_79b9_7f4a_7c15);

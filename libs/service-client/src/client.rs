@@ -63,8 +63,8 @@ pub struct Client {
 }
 
 impl Client {
-    /// A client for the server of a URL, whose path is ignored. `tls` is used if the scheme is `https`. The protocol is HTTP/2
-    /// if `tls` offers only `h2` (ALPN), and HTTP/1.1 otherwise.
+    /// A client for the server of a URL, whose path is ignored. `tls` is used if the scheme is `https`. The protocol is
+    /// HTTP/2 if `tls` offers only `h2` (ALPN), and HTTP/1.1 otherwise.
     ///
     /// # Errors
     /// What is wrong with the URL.
@@ -98,8 +98,8 @@ impl Client {
         Ok(Self::for_server(authority, None, limits))
     }
 
-    /// A client for a listener of the operator's own, such as that of a node. It never uses a proxy, which could read the keys in its
-    /// requests, and would resolve a loopback address to another machine.
+    /// A client for a listener of the operator's own, such as that of a node. It never uses a proxy, which could read
+    /// the keys in its requests, and would resolve a loopback address to another machine.
     pub fn direct(address: SocketAddr, tls: Option<Tls>, limits: Limits) -> Self {
         let authority = address.to_string().parse();
         let authority = authority.expect("a socket address is an authority");
@@ -131,7 +131,8 @@ impl Client {
         }
     }
 
-    /// Connects only to addresses that the filter allows. It sees the result of the name resolution of each new connection.
+    /// Connects only to addresses that the filter allows. It sees the result of the name resolution of each new
+    /// connection.
     #[must_use]
     pub fn with_filter(mut self, filter: AddressFilter) -> Self {
         self.connector.filter = Some(filter);
@@ -161,7 +162,8 @@ impl Client {
     /// Sends a request at most once and reads the whole answer.
     ///
     /// # Errors
-    /// [`Error::is_unsent`] tells whether the request certainly did not reach the server; otherwise its outcome is unknown.
+    /// [`Error::is_unsent`] tells whether the request certainly did not reach the server; otherwise its outcome is
+    /// unknown.
     pub async fn call(&self, request: &Request<'_>) -> Result<Answer, Error> {
         let request = self.build(request)?;
         let permit = self.permits.acquire().await;
@@ -173,8 +175,8 @@ impl Client {
             .inspect_err(|_| self.disconnect())
     }
 
-    /// Like [`Self::call`], for a request that may arrive twice. If its connection breaks, as when the server has just closed an idle
-    /// one, it is repeated once on a new connection.
+    /// Like [`Self::call`], for a request that may arrive twice. If its connection breaks, as when the server has just
+    /// closed an idle one, it is repeated once on a new connection.
     ///
     /// # Errors
     /// Those of the last attempt. The first one may have reached the server.

@@ -43,8 +43,8 @@ pub type Tls = (ServerName<'static>, Arc<ClientConfig>);
 #[derive(Clone)]
 pub(crate) struct Connector {
     pub(crate) tls: Option<Tls>,
-    /// Bounds TCP and TLS each. The request's deadline does not suffice: if another connection becomes idle first, the pool
-    /// finishes this one in the background.
+    /// Bounds TCP and TLS each. The request's deadline does not suffice: if another connection becomes idle first, the
+    /// pool finishes this one in the background.
     pub(crate) timeout: Duration,
     pub(crate) filter: Option<AddressFilter>,
     /// Whether the process's proxy is ignored.
@@ -67,7 +67,8 @@ impl Connector {
                 Ok(tcp.oneshot(server).await?)
             }
             (Some(proxy), None) => proxy::tunnel(&proxy, tcp, vec![server], self.timeout).await,
-            // The proxy gets addresses, because its own lookup of the name could have another result than the one that was checked.
+            // The proxy gets addresses, because its own lookup of the name could have another result than the one that
+            // was checked.
             (Some(proxy), Some(allowed)) => {
                 let port = server.port_u16().unwrap_or(if self.tls.is_some() { 443 } else { 80 });
                 let target = |address: &SocketAddr| SocketAddr::new(address.ip(), port).to_string().parse();

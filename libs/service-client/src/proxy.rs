@@ -1,4 +1,5 @@
-//! Tunnels through the proxy that the environment names (`CONNECT`). TLS ends at the server, so the proxy reads no request.
+//! Tunnels through the proxy that the environment names (`CONNECT`). TLS ends at the server, so the proxy reads no
+//! request.
 
 use std::error::Error;
 use std::sync::OnceLock;
@@ -22,8 +23,8 @@ const VARIABLES: [&str; 3] = ["HTTPS_PROXY", "HTTP_PROXY", "ALL_PROXY"];
 /// One for the process, like the environment.
 static PROXIES: OnceLock<Matcher> = OnceLock::new();
 
-/// Makes the clients of this process open their further connections as `HTTPS_PROXY`, `HTTP_PROXY`, `ALL_PROXY` and `NO_PROXY` say.
-/// [`Client::direct`](crate::Client::direct) is exempt.
+/// Makes the clients of this process open their further connections as `HTTPS_PROXY`, `HTTP_PROXY`, `ALL_PROXY` and
+/// `NO_PROXY` say. [`Client::direct`](crate::Client::direct) is exempt.
 ///
 /// # Errors
 /// The variable that cannot be used, without its value, which can contain a password.

@@ -24,7 +24,8 @@ const CLOSE: &str = "";
 /// The heads of the requests that a server has received, each with the number of its connection.
 type Received = Arc<Mutex<Vec<(usize, String)>>>;
 
-/// Answers each request with the next of `answers`. It closes the connection after [`CLOSE`] and after an answer in HTTP/1.0.
+/// Answers each request with the next of `answers`. It closes the connection after [`CLOSE`] and after an answer in
+/// HTTP/1.0.
 async fn serve(answers: &'static [&'static str], limits: Limits) -> (Client, Received) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());

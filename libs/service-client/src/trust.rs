@@ -22,7 +22,8 @@ fn system_authorities() -> RootCertStore {
     roots
 }
 
-/// TLS for servers whose certificates were issued by an authority that the operating system trusts, or by one in `ca` (PEM).
+/// TLS for servers whose certificates were issued by an authority that the operating system trusts, or by one in `ca`
+/// (PEM).
 ///
 /// # Errors
 /// `ca` contains no certificate, or one that cannot be read.

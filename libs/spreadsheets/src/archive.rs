@@ -1,4 +1,5 @@
-//! The ZIP archive of an XLSX or ODS file, whose directory and unpacked size are checked before anything in it is parsed.
+//! The ZIP archive of an XLSX or ODS file, whose directory and unpacked size are checked before anything in it is
+//! parsed.
 
 use std::io::{self, Cursor, Read};
 
@@ -37,7 +38,8 @@ fn directory_entries(file: &[u8]) -> usize {
     for (at, signature) in file.windows(4).enumerate() {
         match signature {
             b"PK\x01\x02" => found += 1,
-            // The end record of ZIP64. Compressed data can have its signature by chance, but not a possible length as well.
+            // The end record of ZIP64. Compressed data can have its signature by chance, but not a possible length as
+            // well.
             b"PK\x06\x06" if number(at + 4).is_some_and(|length| length < file.len()) => {
                 let counts = [number(at + 24), number(at + 32)].into_iter().flatten();
                 announced = counts.fold(announced, usize::max);

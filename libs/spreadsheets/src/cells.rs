@@ -71,7 +71,8 @@ fn has_open_quote(record: &[u8]) -> bool {
     quotes % 2 == 1 && line_ends(record.trim_ascii()) > 0
 }
 
-/// In a table with a space after each separator, removes those before quotation marks, which the parser would not recognize.
+/// In a table with a space after each separator, removes those before quotation marks, which the parser would not
+/// recognize.
 fn without_padding(text: &str, separator: char) -> Cow<'_, str> {
     let first = text.lines().find(|line| line.contains(separator));
     let is_padded = |line: &str| line.split(separator).skip(1).all(|cell| cell.starts_with(' '));

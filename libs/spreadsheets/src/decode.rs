@@ -36,7 +36,8 @@ pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Option<GuessedEncoding<'sta
     Ok((text.ok_or(ReadError::EncodingUnknown)?, note))
 }
 
-/// The other texts that the same words can become. The guess depends on the whole file, so two files with the same line can differ in it.
+/// The other texts that the same words can become. The guess depends on the whole file, so two files with the same line
+/// can differ in it.
 pub fn other_readings(text: &str) -> BTreeSet<String> {
     static ALL: LazyLock<Vec<&Encoding>> = LazyLock::new(|| {
         let encoding = |label: &str| Encoding::for_label(label.as_bytes()).expect("a label");
@@ -74,7 +75,8 @@ fn known(bytes: &[u8]) -> Option<&'static Encoding> {
     Encoding::for_label(label.as_bytes()).filter(|encoding| *encoding != UTF_8)
 }
 
-/// The encoding of a file that is not UTF-8 as a whole. The detector has an answer for one that is partly, which garbles that part.
+/// The encoding of a file that is not UTF-8 as a whole. The detector has an answer for one that is partly, which
+/// garbles that part.
 fn guess(bytes: &[u8]) -> Result<&'static Encoding, ReadError> {
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     detector.feed(bytes, true);
@@ -96,8 +98,8 @@ fn guess(bytes: &[u8]) -> Result<&'static Encoding, ReadError> {
     Ok(encoding)
 }
 
-/// The detector does not know Mac Roman and most encodings of MS-DOS. Their letters become control characters, or signs, capitals and
-/// other scripts inside of Latin words.
+/// The detector does not know Mac Roman and most encodings of MS-DOS. Their letters become control characters, or
+/// signs, capitals and other scripts inside of Latin words.
 fn is_plausible(text: &str, encoding: &'static Encoding) -> bool {
     let (mut plausible, mut strange) = (0, 0);
     let befores = " ".chars().chain(text.chars());

@@ -1,6 +1,7 @@
 //! Collection of a workbook's cells into sheets, within one memory budget for all formats.
 //!
-//! Every cell is counted before it is stored. Empty rows and columns are left out, so the distance between cells takes no memory.
+//! Every cell is counted before it is stored. Empty rows and columns are left out, so the distance between cells takes
+//! no memory.
 
 use std::borrow::Cow;
 
@@ -165,7 +166,8 @@ impl Book {
         Ok(())
     }
 
-    /// Gives the content of each merged cell to those of its lines that have other content, so a tall title stays one row.
+    /// Gives the content of each merged cell to those of its lines that have other content, so a tall title stays one
+    /// row.
     fn fill_merged(&mut self, sheet: &mut Sheet) -> Result<(), ReadError> {
         let sorted = sheet.cells.len();
         for (line, column, last) in std::mem::take(&mut sheet.merged) {

@@ -1,7 +1,7 @@
 //! The tags and texts of an HTML document, without its comments, declarations and scripts.
 //!
-//! `html5gum` parses the document. Its own emitters keep each token whole, whatever its size. The one here keeps a bounded part, so a
-//! page with a large script or an embedded picture is read in little memory.
+//! `html5gum` parses the document. Its own emitters keep each token whole, whatever its size. The one here keeps a
+//! bounded part, so a page with a large script or an embedded picture is read in little memory.
 
 use std::collections::VecDeque;
 use std::mem::take;

@@ -1,7 +1,8 @@
 //! Tables for people who open them in a spreadsheet, and tables that people have saved with one.
 //!
-//! Programs guess what a text means: a name that begins with `=` becomes a formula, `1-2` a date, and a file in UTF-8 without a mark
-//! loses its accents. A workbook says what each cell is. CSV has the separators and the mark that the programs of a country expect.
+//! Programs guess what a text means: a name that begins with `=` becomes a formula, `1-2` a date, and a file in UTF-8
+//! without a mark loses its accents. A workbook says what each cell is. CSV has the separators and the mark that the
+//! programs of a country expect.
 
 mod archive;
 mod biff;

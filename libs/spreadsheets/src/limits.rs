@@ -1,4 +1,5 @@
-//! Limits of a table that is read. They bound memory and time by the size of the file, whatever the file claims about itself.
+//! Limits of a table that is read. They bound memory and time by the size of the file, whatever the file claims about
+//! itself.
 
 use crate::ReadError;
 
@@ -11,7 +12,8 @@ pub(crate) const CELLS_MAX: usize = 8_000_000;
 pub(crate) const SHEETS_MAX: usize = 100;
 /// The rest of a longer cell is not kept, so the work that callers do for one cell is bounded.
 pub(crate) const CELL_CHARS_MAX: usize = 1_000;
-/// Bytes of what is parsed as a whole: a line of CSV, or a cell with its markup. Spreadsheets allow 32,767 characters in a cell.
+/// Bytes of what is parsed as a whole: a line of CSV, or a cell with its markup. Spreadsheets allow 32,767 characters
+/// in a cell.
 pub const ITEM_BYTES_MAX: usize = 1 << 20;
 /// Bytes of a text that is not UTF-8. Decoding can triple it.
 pub(crate) const ENCODED_BYTES_MAX: usize = 32 << 20;

@@ -7,7 +7,8 @@ use crate::html_tokens::{Token, tokens};
 /// Lines before the markup, such as a warning of the exporting program.
 const PREAMBLE_LINES_MAX: usize = 5;
 
-/// Whether a text is HTML, XML or a web archive. A list can start with `<ada@example.org>`, and have markup in its cells.
+/// Whether a text is HTML, XML or a web archive. A list can start with `<ada@example.org>`, and have markup in its
+/// cells.
 pub(crate) fn is_markup(text: &str) -> bool {
     let text = text.trim_start();
     let first_tag = |text: &str| match text.starts_with('<').then(|| tokens(text).next()) {

@@ -1,4 +1,5 @@
-//! Streaming reader of OpenDocument spreadsheets (ADR 0114). Repeated cells and rows are counted one by one, and empty ones skipped.
+//! Streaming reader of OpenDocument spreadsheets (ADR 0114). Repeated cells and rows are counted one by one, and empty
+//! ones skipped.
 
 use std::collections::BTreeSet;
 use std::io::Read;

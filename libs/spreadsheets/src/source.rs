@@ -50,8 +50,8 @@ impl<'a> Source<'a> {
         }
     }
 
-    /// The sheets of a workbook that have content, or the one sheet of a text. The separator of a text is the one with which
-    /// `rate_header` gives a row the highest rating.
+    /// The sheets of a workbook that have content, or the one sheet of a text. The separator of a text is the one with
+    /// which `rate_header` gives a row the highest rating.
     ///
     /// # Errors
     /// The file is damaged, has a password, is markup without a table, or exceeds a limit.

@@ -176,7 +176,8 @@ impl Sheet {
     }
 }
 
-/// Sets what has to be known before the first line. Each printed page has the title, the names of the columns, and lines to write between.
+/// Sets what has to be known before the first line. Each printed page has the title, the names of the columns, and
+/// lines to write between.
 fn lay_out(sheet: &mut Worksheet, title: &str, columns: &[Column]) -> Result<(), XlsxError> {
     let mut total_width = 0;
     for (index, column) in (0..).zip(columns) {

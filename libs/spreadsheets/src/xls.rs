@@ -1,4 +1,5 @@
-//! Streaming reader of the workbooks of Excel 95 to 2003 ([MS-XLS], ADR 0114). Of a formula, only the stored result is read.
+//! Streaming reader of the workbooks of Excel 95 to 2003 ([MS-XLS], ADR 0114). Of a formula, only the stored result is
+//! read.
 
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read};

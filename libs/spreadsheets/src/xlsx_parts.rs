@@ -1,7 +1,8 @@
 //! Count of the memory that calamine will take for the parts of an XLSX file.
 //!
-//! calamine keeps all shared strings, styles and defined names, copies a font and a number format into every cell format that names
-//! it and a path into every sheet, and buffers each cell as a whole. It may read only the parts that were counted to their end.
+//! calamine keeps all shared strings, styles and defined names, copies a font and a number format into every cell
+//! format that names it and a path into every sheet, and buffers each cell as a whole. It may read only the parts that
+//! were counted to their end.
 
 use std::collections::BTreeMap;
 use std::io::Read;

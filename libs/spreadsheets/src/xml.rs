@@ -1,4 +1,5 @@
-//! XML reader with bounded memory. quick-xml buffers each text and tag as a whole, and keeps the names of all open elements.
+//! XML reader with bounded memory. quick-xml buffers each text and tag as a whole, and keeps the names of all open
+//! elements.
 
 use std::borrow::Cow;
 use std::io::{BufReader, Read, Take};

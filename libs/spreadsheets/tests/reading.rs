@@ -1,7 +1,7 @@
 //! Goal: every format gives the same cells, and no file takes more memory than the manual states.
 //!
-//! Method: `files/` has one workbook as LibreOffice saves it in three formats. Files that expand are built here, and the allocator
-//! counts what reading them takes.
+//! Method: `files/` has one workbook as LibreOffice saves it in three formats. Files that expand are built here, and
+//! the allocator counts what reading them takes.
 
 use std::io::{Cursor, Write};
 use std::sync::{Mutex, MutexGuard, PoisonError};

@@ -1,8 +1,8 @@
 //! Generator of a struct for each English file.
 //!
-//! `shop/ticket-history.ftl` becomes `TicketHistoryTexts`, with a field for each message: a string, or a `locale::Message` if
-//! it has variables. So the compiler finds unknown and unused messages, and a wrong number of values. A comment
-//! `# Variables: $seat, $price` gives the order of the values, and is required for more than one.
+//! `shop/ticket-history.ftl` becomes `TicketHistoryTexts`, with a field for each message: a string, or a
+//! `locale::Message` if it has variables. So the compiler finds unknown and unused messages, and a wrong number of
+//! values. A comment `# Variables: $seat, $price` gives the order of the values, and is required for more than one.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -13,7 +13,8 @@ use crate::{Definition, File, FileError, parse, read_folder};
 pub struct Part {
     /// Relative to the package.
     pub folder: &'static str,
-    /// Whether the crate defines `TABLES`, with all files of the folder. Otherwise it imports them from the crate that does.
+    /// Whether the crate defines `TABLES`, with all files of the folder. Otherwise it imports them from the crate that
+    /// does.
     pub has_tables: bool,
     /// Whether the crate defines the struct of a table, such as `shop/account`.
     pub has_struct: fn(&str) -> bool,

@@ -1,7 +1,8 @@
-//! Folders of [Fluent](https://projectfluent.org) files: reading them, and generating typed tables from them in build scripts.
+//! Folders of [Fluent](https://projectfluent.org) files: reading them, and generating typed tables from them in build
+//! scripts.
 //!
-//! A folder has a subfolder for each language. The path of a file below that, without `.ftl`, is the name of a table. The
-//! crate `locale` formats the messages, and has the tests.
+//! A folder has a subfolder for each language. The path of a file below that, without `.ftl`, is the name of a table.
+//! The crate `locale` formats the messages, and has the tests.
 
 mod folder;
 mod generate;

@@ -34,7 +34,8 @@ impl Entry {
 
     fn component(&self, time: &impl Fn(u64) -> String) -> String {
         let status = if self.is_cancelled { "CANCELLED" } else { "CONFIRMED" };
-        // Calendars accept only an update with a higher number. A counter of changes would go back with a restore; the time does not.
+        // Calendars accept only an update with a higher number. A counter of changes would go back with a restore; the
+        // time does not.
         let seconds = self.written_at_ms.saturating_sub(SEQUENCE_EPOCH_MS) / 1_000;
         let sequence = seconds + u64::from(self.is_cancelled);
         let lines = [
@@ -43,8 +44,8 @@ impl Entry {
             format!("SEQUENCE:{sequence}"),
             format!("DTSTAMP:{}", time(self.written_at_ms)),
             format!("DTSTART:{}", time(self.starts_at_ms)),
-            // Without an end an event takes no time (RFC 5545 §3.6.1), so calendars show when it begins. Exchange does not import an
-            // entry with neither DTEND nor DURATION ([MS-STANXICAL]).
+            // Without an end an event takes no time (RFC 5545 §3.6.1), so calendars show when it begins. Exchange does
+            // not import an entry with neither DTEND nor DURATION ([MS-STANXICAL]).
             match self.ends_at_ms {
                 Some(end) => format!("DTEND:{}", time(end)),
                 None => "DURATION:PT0S".to_owned(),

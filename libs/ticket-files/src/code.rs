@@ -1,6 +1,7 @@
 //! A ticket's code as a picture for pages and mails.
 //!
-//! A purchase shows each code several times: on pages, in the email and in its PDF. The latest codes are therefore cached.
+//! A purchase shows each code several times: on pages, in the email and in its PDF. The latest codes are therefore
+//! cached.
 
 use std::sync::{Arc, LazyLock};
 
@@ -20,7 +21,8 @@ const USUAL: ECL = ECL::M;
 /// Modules on each side of a code that phones read in dim light.
 const SIDE_MAX: usize = 45;
 
-/// Codes by their content. Each takes about 2 kB. The page with the tickets and the email ask for them at the same moment.
+/// Codes by their content. Each takes about 2 kB. The page with the tickets and the email ask for them at the same
+/// moment.
 static CODES: LazyLock<Cache<String, Result<Arc<Code>, String>>> = LazyLock::new(|| Cache::new(2_048));
 
 /// The dark modules of a code.

@@ -1,7 +1,7 @@
 //! The hall with the way to the seat, in the units of the hall plan.
 //!
-//! Writing and compressing its coordinates is most of the work for a ticket. They are therefore integers, and corners that cannot be
-//! seen on paper are left out.
+//! Writing and compressing its coordinates is most of the work for a ticket. They are therefore integers, and corners
+//! that cannot be seen on paper are left out.
 
 use krilla::color::rgb;
 use krilla::geom::{PathBuilder, Rect, Transform};
@@ -75,7 +75,8 @@ impl Drawing {
         (bottom - top).max(1.0) * self.scale(width, height)
     }
 
-    /// Draws the hall as large as it fits into `place`, with the seat in `colour`. `floor` is that of the file's previous drawing.
+    /// Draws the hall as large as it fits into `place`, with the seat in `colour`. `floor` is that of the file's
+    /// previous drawing.
     pub(crate) fn draw<'a>(
         &'a self,
         surface: &mut Surface<'_>,
@@ -153,7 +154,8 @@ impl Drawing {
     }
 }
 
-/// Adds a line through points. A single one becomes the shortest line, whose round ends are a dot in a tenth of the bytes of a circle.
+/// Adds a line through points. A single one becomes the shortest line, whose round ends are a dot in a tenth of the
+/// bytes of a circle.
 fn push_line(path: &mut PathBuilder, points: &[[f32; 2]]) {
     let mut corners = corners(points).map(|corner| corner.map(f32::round));
     let Some([x, y]) = corners.next() else {
@@ -167,7 +169,8 @@ fn push_line(path: &mut PathBuilder, points: &[[f32; 2]]) {
     }
 }
 
-/// The points without those that continue in the direction of the previous corner's successor (Reumann and Witkam, 1974).
+/// The points without those that continue in the direction of the previous corner's successor (Reumann and Witkam,
+/// 1974).
 fn corners(mut points: &[[f32; 2]]) -> impl Iterator<Item = [f32; 2]> {
     std::iter::from_fn(move || {
         let (corner, rest) = points.split_first()?;

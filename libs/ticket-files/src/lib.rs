@@ -1,6 +1,6 @@
-//! Files for the buyer of an order: a PDF with one page for each ticket ([`pdf`]), a receipt ([`receipt_pdf`]), and a calendar file
-//! ([`calendar`]). Organizers get reports ([`report_pdf`]). The pictures of tickets' codes, and others of few colours, are written
-//! by [`png`](png::png).
+//! Files for the buyer of an order: a PDF with one page for each ticket ([`pdf`]), a receipt ([`receipt_pdf`]), and a
+//! calendar file ([`calendar`]). Organizers get reports ([`report_pdf`]). The pictures of tickets' codes, and others of
+//! few colours, are written by [`png`](png::png).
 //!
 //! What a purchase needs several times, and what all tickets of an event share, is calculated once.
 //!

@@ -1,7 +1,7 @@
 //! One page for each ticket: the label of the seat as the largest thing, the code, and the way through the hall.
 //!
-//! The file is checked against PDF/UA-1 (ISO 14289-1) while it is written: headings, texts and pictures have the structure that
-//! screen readers need.
+//! The file is checked against PDF/UA-1 (ISO 14289-1) while it is written: headings, texts and pictures have the
+//! structure that screen readers need.
 
 use std::num::NonZeroU16;
 
@@ -247,8 +247,8 @@ impl Writer<'_> {
 
     fn code(&mut self, place: Rect, ticket: &Page) -> Result<(), String> {
         let code = Code::of(&ticket.code)?;
-        // In modules, because integers are written and compressed several times faster than fractions. A run is a line that is one
-        // module wide, which has half the points of a rectangle.
+        // In modules, because integers are written and compressed several times faster than fractions. A run is a line
+        // that is one module wide, which has half the points of a rectangle.
         let mut path = PathBuilder::new();
         for [row, column, length] in code.runs() {
             path.move_to(column as f32, row as f32);

@@ -21,7 +21,8 @@ pub fn png<'a>([width, height]: [u32; 2], pixels: &Pixels<'_>, lines: impl Itera
         Pixels::BlackAndWhite => {
             encoder.set_color(ColorType::Grayscale);
             encoder.set_depth(BitDepth::One);
-            // Most lines of a code repeat the one above. This filter turns them into zeros, which need no search for matches.
+            // Most lines of a code repeat the one above. This filter turns them into zeros, which need no search for
+            // matches.
             encoder.set_filter(Filter::Up);
             encoder.set_deflate_compression(DeflateCompression::FdeflateUltraFast);
         }

@@ -8,7 +8,8 @@ pub struct Report<'a> {
     pub title: String,
     /// Paragraphs below the title.
     pub lead: Vec<String>,
-    /// From top to bottom. The tables of a band stand side by side, and a table that is alone can continue on further pages.
+    /// From top to bottom. The tables of a band stand side by side, and a table that is alone can continue on further
+    /// pages.
     pub bands: Vec<Vec<ReportTable>>,
     /// As [`Receipt::page`](crate::Receipt::page).
     pub page: String,

@@ -1,8 +1,9 @@
 //! A fast encoder for the QR codes of tickets (ISO/IEC 18004), whose modules equal those of `fast_qr`.
 //!
-//! Nearly all the time of encoding goes into rating the eight masks. Here a line of modules is one integer, so that each operation rates
-//! all lines at once. Error correction and masks are linear, so a code is that of any other text, with those modules inverted in which
-//! the codewords of the two texts differ. `fast_qr` supplies that other code, with its fixed patterns and masks.
+//! Nearly all the time of encoding goes into rating the eight masks. Here a line of modules is one integer, so that
+//! each operation rates all lines at once. Error correction and masks are linear, so a code is that of any other text,
+//! with those modules inverted in which the codewords of the two texts differ. `fast_qr` supplies that other code, with
+//! its fixed patterns and masks.
 
 use std::ops::RangeInclusive;
 use std::sync::OnceLock;
@@ -58,8 +59,8 @@ struct Template {
     positions: Vec<[usize; 2]>,
 }
 
-/// The rows of a code, with a bit for each dark module and the first column in the lowest bit. `None` unless the text has the letters
-/// and the length of a ticket's code.
+/// The rows of a code, with a bit for each dark module and the first column in the lowest bit. `None` unless the text
+/// has the letters and the length of a ticket's code.
 pub(crate) fn rows(text: &str) -> Option<Vec<u64>> {
     let format = FORMATS.iter().find(|it| it.letters.contains(&text.len()))?;
     // Digits alone have a shorter mode.
@@ -142,7 +143,8 @@ impl Template {
             code.expect("one letter fits every format")
         };
         let code = build(MASKS[0]);
-        // Upwards and downwards in turn, in pairs of columns from the right, without that of the timing pattern (§7.7.3).
+        // Upwards and downwards in turn, in pairs of columns from the right, without that of the timing pattern
+        // (§7.7.3).
         let mut positions = Vec::new();
         let pairs = (0..6).chain(7..code.size).rev().step_by(2);
         for (number, right) in pairs.enumerate() {

@@ -1,7 +1,7 @@
 //! Goal: a printed ticket can be scanned, read aloud, and read by people.
 //!
-//! Method: Poppler prints the file to a picture, and ZBar decodes the code in it and in the email's picture. `pdf()` checks PDF/UA-1
-//! itself. With `TICKET_PDF=ticket.pdf` the file is kept.
+//! Method: Poppler prints the file to a picture, and ZBar decodes the code in it and in the email's picture. `pdf()`
+//! checks PDF/UA-1 itself. With `TICKET_PDF=ticket.pdf` the file is kept.
 
 use std::process::Command;
 use std::sync::Arc;

@@ -48,8 +48,8 @@ pub struct Event {
     pub starts_at: Option<String>,
     pub doors_at: Option<String>,
     pub ends_at: Option<String>,
-    /// Only for a ticket that spans more than 24 hours: the start and end of each period in which it is valid, none longer than 24 hours.
-    /// Empty if there are too many to list.
+    /// Only for a ticket that spans more than 24 hours: the start and end of each period in which it is valid, none
+    /// longer than 24 hours. Empty if there are too many to list.
     pub intervals: Option<Vec<[String; 2]>>,
     /// When tickets can be returned, and other conditions; may be empty.
     pub terms: String,

@@ -1,7 +1,7 @@
 //! Goal: files that phones accept, and sentences that help if certificates do not fit together.
 //!
-//! Method: openssl issues certificates as Apple does, and verifies the signature with the root alone. Everything that Apple's
-//! description demands of the archive is looked up in it.
+//! Method: openssl issues certificates as Apple does, and verifies the signature with the root alone. Everything that
+//! Apple's description demands of the archive is looked up in it.
 
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read};

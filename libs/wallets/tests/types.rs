@@ -1,7 +1,8 @@
 //! Goal: tickets have no field that the wallets do not know, and no value of a wrong type.
 //!
-//! Method: the TypeScript compiler checks tickets against the types that Google generates from its API's description, and against
-//! those of a widely used generator for Apple Wallet, which follow Apple's documentation. The compiler refuses unknown fields.
+//! Method: the TypeScript compiler checks tickets against the types that Google generates from its API's description,
+//! and against those of a widely used generator for Apple Wallet, which follow Apple's documentation. The compiler
+//! refuses unknown fields.
 
 use std::io::{Cursor, Read};
 use std::process::Command;
@@ -16,7 +17,8 @@ use wallets::{Place, Ticket};
 
 const PACKAGES: &str = "typescript@7.1.2 @googleapis/walletobjects@18.0.0 passkit-generator@3.6.1";
 
-/// One with everything, one of a standing section of an event about which little is known, and a pass whose code changes.
+/// One with everything, one of a standing section of an event about which little is known, and a pass whose code
+/// changes.
 fn tickets() -> [Ticket; 3] {
     let mut plain = ticket();
     plain.place = Place {

@@ -1,5 +1,5 @@
-//! Declarations of how the ledger's types are written as Protobuf: see [`crate::wire`]. A new variant or field does not compile
-//! until it is declared.
+//! Declarations of how the ledger's types are written as Protobuf: see [`crate::wire`]. A new variant or field does not
+//! compile until it is declared.
 
 mod command;
 mod event;

@@ -1,7 +1,7 @@
 //! The encoding of a ledger's changes in the feed. It is persisted and sent between releases.
 //!
-//! A change is its [number](Change::number) and its fields, big-endian. Every reservation writes three of them on every replica, which is
-//! why they are not Protobuf. Only a booking, which has lists and may gain fields, is a message.
+//! A change is its [number](Change::number) and its fields, big-endian. Every reservation writes three of them on every
+//! replica, which is why they are not Protobuf. Only a booking, which has lists and may gain fields, is a message.
 
 mod read;
 mod write;

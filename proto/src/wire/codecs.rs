@@ -1,10 +1,11 @@
-//! Encodings of single fields that differ from the usual one of their type. Declarations name them: `applied as counter`.
+//! Encodings of single fields that differ from the usual one of their type. Declarations name them:
+//! `applied as counter`.
 
 use super::Wire;
 use crate::DecodeError;
 
-/// Numbers that a restored ledger increments. They are refused above half of their range: no real ledger gets there, and a
-/// damaged snapshot must not cause an overflow later.
+/// Numbers that a restored ledger increments. They are refused above half of their range: no real ledger gets there,
+/// and a damaged snapshot must not cause an overflow later.
 pub mod counter {
     use super::*;
 

@@ -1,7 +1,9 @@
-//! Protobuf encoding of types: the trait [`Wire`], its implementations for numbers, ids and lists, and macros that declare messages.
+//! Protobuf encoding of types: the trait [`Wire`], its implementations for numbers, ids and lists, and macros that
+//! declare messages.
 //!
-//! Each declaration gives both directions, so neither can be forgotten, and it does not compile while a field or a variant of the
-//! type is missing in it. To add a field, add it to the type, to the message in `proto/usher/v1/`, and to the declaration:
+//! Each declaration gives both directions, so neither can be forgotten, and it does not compile while a field or a
+//! variant of the type is missing in it. To add a field, add it to the type, to the message in `proto/usher/v1/`, and
+//! to the declaration:
 //!
 //! | declared | meaning |
 //! |---|---|

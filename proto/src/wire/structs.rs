@@ -37,8 +37,8 @@ macro_rules! messages {
 /// Ticket: (Ticket { id, order, leg, .. }) = SavedTicket { id, leg { order, leg }, .. }
 /// ```
 ///
-/// The pattern in the middle takes the value apart and builds it, so it names values like the fields of the message. `leg` on the
-/// right is a message inside the message.
+/// The pattern in the middle takes the value apart and builds it, so it names values like the fields of the message.
+/// `leg` on the right is a message inside the message.
 #[macro_export]
 macro_rules! patterns {
     ($($Type:ty: $pattern:tt = $Message:ident {

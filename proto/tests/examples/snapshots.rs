@@ -583,8 +583,8 @@ pub fn parts_of_version_3() -> Vec<Part> {
     parts
 }
 
-/// State that only exists from cluster version 4 on: refunds that pause, an order that waits for the provider, a numbered mail,
-/// and a person who has not confirmed a payment.
+/// State that only exists from cluster version 4 on: refunds that pause, an order that waits for the provider, a
+/// numbered mail, and a person who has not confirmed a payment.
 pub fn parts_of_version_4() -> Vec<Part> {
     let mut parts = parts_of_version_3();
     for part in &mut parts {

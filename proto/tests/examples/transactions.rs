@@ -1,4 +1,5 @@
-//! The content of the golden snapshot with homes, counts and transactions. It contains every step and every message about them.
+//! The content of the golden snapshot with homes, counts and transactions. It contains every step and every message
+//! about them.
 
 use ledger::command::{HoldLeg, Want};
 use ledger::messages::Message;

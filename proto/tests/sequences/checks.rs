@@ -76,7 +76,8 @@ impl Replica {
         }
     }
 
-    /// A command never takes a voucher, or unpaid bank transfers, above the limit. The organizer can lower the limit, so this is no invariant of the state.
+    /// A command never takes a voucher, or unpaid bank transfers, above the limit. The organizer can lower the limit,
+    /// so this is no invariant of the state.
     fn check_vouchers(&self, ledger: &Ledger) {
         // Shards learn of a lower limit at different times. `ledger/tests/transactions/` checks their sum.
         for plan in ledger
@@ -153,8 +154,8 @@ impl Replica {
     }
 }
 
-/// The state without the counters that a hold advances even if the same command undoes it: generation, revisions of sections, and
-/// the time of the next stock report.
+/// The state without the counters that a hold advances even if the same command undoes it: generation, revisions of
+/// sections, and the time of the next stock report.
 fn content(ledger: &Ledger) -> impl Iterator<Item = Part> + '_ {
     ledger.parts().skip(1).map(|mut part| {
         if let Part::Event(event) = &mut part {

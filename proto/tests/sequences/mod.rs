@@ -1,5 +1,5 @@
-//! Random sequences of all commands for two shards, with events in one of them and in both. The actions of the archive and of repairs
-//! are here, because they encode slices and replace replicas.
+//! Random sequences of all commands for two shards, with events in one of them and in both. The actions of the archive
+//! and of repairs are here, because they encode slices and replace replicas.
 
 mod archive;
 mod checks;

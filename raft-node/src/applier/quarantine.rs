@@ -1,4 +1,5 @@
-//! The applier's part of a [check](crate::check): the copy at a checkpoint, and hiding and replacing a state that differs.
+//! The applier's part of a [check](crate::check): the copy at a checkpoint, and hiding and replacing a state that
+//! differs.
 
 use std::io;
 use std::time::Duration;
@@ -94,8 +95,9 @@ impl Applier {
         inner.machine.discard();
     }
 
-    /// Ends a quarantine with another replica's snapshot, or without one with the replica's own. Then applies the entries that
-    /// it has passed over. Does nothing if the replica is not quarantined, and leaves it quarantined after an error.
+    /// Ends a quarantine with another replica's snapshot, or without one with the replica's own. Then applies the
+    /// entries that it has passed over. Does nothing if the replica is not quarantined, and leaves it quarantined after
+    /// an error.
     pub(crate) async fn reinstate(&mut self, copy: Option<(SnapshotMeta, SnapshotData)>) -> io::Result<()> {
         let (Some(record), Some(passed)) = (self.checks.quarantine(), self.passed.clone()) else {
             return Ok(());

@@ -42,8 +42,8 @@ impl Node {
         applied_entries(&held, from, upto, bytes_max)
     }
 
-    /// Like [`Self::backup_entries`], from the reachable member of the group that has most of them. Without a leader, nothing else
-    /// brings them to this node.
+    /// Like [`Self::backup_entries`], from the reachable member of the group that has most of them. Without a leader,
+    /// nothing else brings them to this node.
     pub fn backup_entries_of_peers(&self, group: u32, from: u64) -> BoxFuture<'_, Vec<LogEntry>> {
         Box::pin(async move {
             let (context, client) = (&self.context, self.client());

@@ -1,6 +1,7 @@
 //! The blobs on a node's disk. Methods block on the disk, so callers pass them to [`Files::run`].
 //!
-//! A blob is written under a temporary name, synced and renamed, and enters the index only after its directory is synced.
+//! A blob is written under a temporary name, synced and renamed, and enters the index only after its directory is
+//! synced.
 
 use std::collections::BTreeSet;
 use std::io;

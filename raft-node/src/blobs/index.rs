@@ -10,7 +10,8 @@ pub struct StoredBlob {
     pub key: BlobKey,
     /// 0 between the start of the node and the first [`Blobs::rescan`](super::Blobs::rescan).
     pub bytes: u64,
-    /// Changes whenever the blob is stored again, so that a decision about the earlier copy is not applied to the new one.
+    /// Changes whenever the blob is stored again, so that a decision about the earlier copy is not applied to the new
+    /// one.
     pub(super) generation: u64,
 }
 

@@ -6,8 +6,9 @@
 //!                  /documents/<id>.damaged   a damaged copy, until an intact one replaces it
 //! ```
 //!
-//! A blob counts as stored on a node once it is durable there. A copy that is found damaged leaves the index at once, so it is neither
-//! served nor counted. Which blobs a node should have, and when one can be removed, is decided by the caller.
+//! A blob counts as stored on a node once it is durable there. A copy that is found damaged leaves the index at once,
+//! so it is neither served nor counted. Which blobs a node should have, and when one can be removed, is decided by the
+//! caller.
 
 mod files;
 mod index;
@@ -37,7 +38,8 @@ use crate::watch;
 
 /// Blobs of one kind that a node fetches at once.
 const TRANSFERS_MAX: usize = 2;
-/// New blobs leave twice the space that a node keeps free, so that uploads cannot stop a sale. Blobs that exist already leave it once.
+/// New blobs leave twice the space that a node keeps free, so that uploads cannot stop a sale. Blobs that exist already
+/// leave it once.
 const NEW_BLOB_RESERVES: u64 = 2;
 
 /// The number of nodes that have synced a blob when [`Blobs::store`] returns.
@@ -177,7 +179,8 @@ impl Blobs {
 
     /// Stores a blob on this node and on as many others as `copies` requires. After an error some nodes may have it.
     ///
-    /// With [`Copies::Three`] nothing is written while too few nodes answer. [`BlobError::TooFewCopies`] then counts those that do.
+    /// With [`Copies::Three`] nothing is written while too few nodes answer. [`BlobError::TooFewCopies`] then counts
+    /// those that do.
     pub async fn store(&self, kind: BlobKind, content: Bytes, copies: Copies) -> Result<BlobKey, BlobError> {
         if copies == Copies::Three {
             self.require_nodes(copies).await?;
@@ -268,12 +271,14 @@ impl Blobs {
         is_present.then_some(()).ok_or(BlobError::Unavailable)
     }
 
-    /// Notices files that were added to or deleted from the directories by hand, and measures the sizes that are not known yet.
+    /// Notices files that were added to or deleted from the directories by hand, and measures the sizes that are not
+    /// known yet.
     pub async fn rescan(&self) -> Result<(), BlobError> {
         self.0.files.run(|files| async move { files.rescan().await }).await
     }
 
-    /// Removes a blob from this node, unless it was stored again since [`Self::list`] returned it. Returns whether it did.
+    /// Removes a blob from this node, unless it was stored again since [`Self::list`] returned it. Returns whether it
+    /// did.
     pub async fn remove(&self, blob: StoredBlob) -> Result<bool, BlobError> {
         self.0
             .files

@@ -21,8 +21,8 @@ pub(super) enum Request {
     Holds(Vec<BlobKey>),
     /// 2. The answer is the size of the blob in 8 bytes, then a piece from the offset on.
     Read(BlobKey, u64),
-    /// 3. The receiver verifies its copy, or fetches one. The answer is empty once it has an intact one; until then it is a counter in 8
-    ///    bytes that grows while the receiver makes progress.
+    /// 3. The receiver verifies its copy, or fetches one. The answer is empty once it has an intact one; until then it
+    ///    is a counter in 8 bytes that grows while the receiver makes progress.
     Copy(BlobKey),
 }
 

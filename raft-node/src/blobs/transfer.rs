@@ -1,5 +1,5 @@
-//! Transfers of blobs between nodes. The receiver pulls one piece at a time and verifies the whole, so a node that wants copies on
-//! other nodes asks them to fetch. A transfer may take any time; it fails when it makes no progress.
+//! Transfers of blobs between nodes. The receiver pulls one piece at a time and verifies the whole, so a node that
+//! wants copies on other nodes asks them to fetch. A transfer may take any time; it fails when it makes no progress.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -13,7 +13,8 @@ use super::{BlobError, BlobKey, BlobKind, Blobs, Copies};
 use crate::transport::link::{CallError, Link};
 use crate::transport::wire::Kind;
 
-/// The timeouts of the attempts at one piece, in seconds. The first is short because a frame may be lost, the last is long for slow links.
+/// The timeouts of the attempts at one piece, in seconds. The first is short because a frame may be lost, the last is
+/// long for slow links.
 const PIECE_TIMEOUTS_S: [u64; 3] = [2, 4, 16];
 /// The timeout of the requests that have short answers.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(2);

@@ -15,8 +15,8 @@ const TIME_DIVISOR: u32 = 100;
 
 /// Appends a checkpoint as the leader, and returns its index.
 ///
-/// It waits for the verdict about the one before. So when a group halts without a majority, that checkpoint is the last in
-/// the log, and a voter that returns hashes it and decides.
+/// It waits for the verdict about the one before. So when a group halts without a majority, that checkpoint is the last
+/// in the log, and a voter that returns hashes it and decides.
 pub(super) async fn append(group: &Group) -> Result<u64, Refused> {
     let mut state = group.checks.state.receiver();
     let idle = state.eventually(|it| it.compared_at >= it.copied_at).await;
@@ -44,8 +44,8 @@ pub(super) async fn append(group: &Group) -> Result<u64, Refused> {
 
 /// Appends checkpoints while this node leads, until the task is dropped.
 ///
-/// Their times follow from the wall clock, so a change of the leader does not postpone them. They differ between groups, so that
-/// a node has one copy of a state at a time.
+/// Their times follow from the wall clock, so a change of the leader does not postpone them. They differ between
+/// groups, so that a node has one copy of a state at a time.
 pub(super) async fn schedule(client: &Client, group: &Group) {
     let every_ms = group.config.check_every_ms;
     if every_ms == 0 {

@@ -1,8 +1,8 @@
 //! A replica whose state differs from the majority's, or may differ, until it has a state that is right.
 //!
-//! It is [halted](crate::halt) without a state. So it serves no read, proposes nothing, and neither builds nor sends a snapshot.
-//! It still votes and stores entries, because its log is not in doubt and the group may need it for a quorum. It can therefore
-//! be elected, and then hands the leadership on.
+//! It is [halted](crate::halt) without a state. So it serves no read, proposes nothing, and neither builds nor sends a
+//! snapshot. It still votes and stores entries, because its log is not in doubt and the group may need it for a quorum.
+//! It can therefore be elected, and then hands the leadership on.
 
 use std::time::Duration;
 
@@ -178,7 +178,8 @@ pub(super) async fn trust(group: &Group) -> Result<(), Refused> {
         let text = "it differs from the majority";
         return Err(Refused::new(Reason::Rejected).with_text(text));
     }
-    // Set first, so that the choice also holds if the request ends while the state is restored. It counts once the replica serves.
+    // Set first, so that the choice also holds if the request ends while the state is restored. It counts once the
+    // replica serves.
     let last = group.metrics().last_log_index.unwrap_or(0);
     group.checks.change(|state| state.trusted_through = last);
     tracing::warn!(group = group.id, "an operator has chosen this replica's state");

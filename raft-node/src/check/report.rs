@@ -48,8 +48,8 @@ pub enum Finding {
 }
 
 impl Client {
-    /// Compares the replicas of a group now. A replica that differs acts on it as after a periodic check. Of a group that has
-    /// halted without a majority, it returns the comparison that halted it.
+    /// Compares the replicas of a group now. A replica that differs acts on it as after a periodic check. Of a group
+    /// that has halted without a majority, it returns the comparison that halted it.
     ///
     /// Members whose digests have not come by the `deadline` are reported as such.
     ///
@@ -89,8 +89,8 @@ impl Client {
         })
     }
 
-    /// Resumes a group that has halted without a majority of equal replicas: voter `node` goes on with the state in its files,
-    /// and the quarantined members copy it.
+    /// Resumes a group that has halted without a majority of equal replicas: voter `node` goes on with the state in its
+    /// files, and the quarantined members copy it.
     ///
     /// # Errors
     /// [`AdminError::Refused`] if no replica waits for a decision, or this one is known to be wrong. After

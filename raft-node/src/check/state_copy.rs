@@ -1,7 +1,8 @@
 //! The transfer of a member's state to a quarantined replica.
 //!
-//! openraft sends a snapshot only to a replica that lacks entries, and installs none of entries that are committed there. So
-//! this is a snapshot without a leader's vote, which replaces the state and leaves the vote and the log alone.
+//! openraft sends a snapshot only to a replica that lacks entries, and installs none of entries that are committed
+//! there. So this is a snapshot without a leader's vote, which replaces the state and leaves the vote and the log
+//! alone.
 
 use std::time::Duration;
 

@@ -1,7 +1,7 @@
 //! The rules by which the digests of a group's members are judged.
 //!
-//! Only voters decide, because two members that hear different learners must not find different majorities. Only digests of
-//! the same release are compared.
+//! Only voters decide, because two members that hear different learners must not find different majorities. Only
+//! digests of the same release are compared.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -124,7 +124,8 @@ impl Answers {
             return Remedy::Copy(sources.map(|(node, _)| node).collect());
         }
         if record.is_outvoted {
-            // The majority's digests ended with their processes. Any state is better than one that is known to be wrong.
+            // The majority's digests ended with their processes. Any state is better than one that is known to be
+            // wrong.
             Remedy::Copy(self.serving_voters())
         } else {
             Remedy::Wait
@@ -145,8 +146,8 @@ mod tests {
         }
     }
 
-    /// Nodes 1 to 3 vote. A letter is a digest, and a capital one that of a quarantined member. `-` does not answer, `.` has no
-    /// digest, `0` runs another release, and `!` is outvoted.
+    /// Nodes 1 to 3 vote. A letter is a digest, and a capital one that of a quarantined member. `-` does not answer,
+    /// `.` has no digest, `0` runs another release, and `!` is outvoted.
     fn answers(members: &str) -> Answers {
         let reply = |member: char| {
             let mut digest = record(member).digest();

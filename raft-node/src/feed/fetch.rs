@@ -1,7 +1,7 @@
 //! Filling of gaps in the feeds from the other members of their groups.
 //!
-//! A gap is filled from its end backwards, one whole segment at a time, so a crash loses only the segment in transit. One task serves
-//! all groups with small requests, because they share the link with heartbeats.
+//! A gap is filled from its end backwards, one whole segment at a time, so a crash loses only the segment in transit.
+//! One task serves all groups with small requests, because they share the link with heartbeats.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -20,12 +20,14 @@ const ANSWER_TIMEOUT: Duration = Duration::from_secs(5);
 const ANSWER_BYTES: usize = 256 << 10;
 /// How often members are asked again for lost facts: one that was down may have them.
 const LOST_INTERVAL: Duration = Duration::from_secs(60);
-/// How long a minority of the members is waited for, if a gap begins with the first fact. Such facts have usually expired.
+/// How long a minority of the members is waited for, if a gap begins with the first fact. Such facts have usually
+/// expired.
 const OLDEST_PATIENCE: Duration = Duration::from_secs(60);
 /// The same for a gap between facts that the replica has.
 const INNER_PATIENCE: Duration = Duration::from_secs(3_600);
 
-/// Answers a peer's request for the entries that end before a fact. The answer has no entries if this replica lacks them too.
+/// Answers a peer's request for the entries that end before a fact. The answer has no entries if this replica lacks
+/// them too.
 pub(crate) async fn serve(feed: &Feed, request: Bytes) -> Result<Bytes, Refused> {
     let end = <[u8; 8]>::try_from(&request[..]).map_err(|_| Refused::new(Reason::Foreign))?;
     let end = u64::from_be_bytes(end);

@@ -83,7 +83,8 @@ impl Files {
         Ok(())
     }
 
-    /// The number before which a group's facts were lost when the node ran last. Without an intact record, peers are asked again.
+    /// The number before which a group's facts were lost when the node ran last. Without an intact record, peers are
+    /// asked again.
     pub(super) async fn read_first(&self, group: u32) -> io::Result<u64> {
         let bytes = read_whole(&*self.platform.disk, &first_path(group)).await;
         let bytes = bytes.map_err(StorageError::into_io)?.unwrap_or_default();
@@ -207,8 +208,8 @@ impl Files {
     }
 }
 
-/// Writes the feed of a new data directory: `entries` in ascending order, and that no node has earlier ones. Without entries, the feed
-/// begins at `end`.
+/// Writes the feed of a new data directory: `entries` in ascending order, and that no node has earlier ones. Without
+/// entries, the feed begins at `end`.
 pub(crate) async fn write_beginning(
     disk: &dyn Disk,
     cluster: u128,

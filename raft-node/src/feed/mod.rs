@@ -4,11 +4,12 @@
 //!  Applier ──append──► tail (memory) ──seal──► segment (memory) ──write, sync──► feed/*.seg ◄──fetch── peers
 //! ```
 //!
-//! Facts follow from the log, so they have the same numbers and bytes on every replica. Requests wait for no sync of the feed: the
-//! tail is sealed at every snapshot, the snapshot is saved after that segment is durable, and a replay of the log restores the rest.
+//! Facts follow from the log, so they have the same numbers and bytes on every replica. Requests wait for no sync of
+//! the feed: the tail is sealed at every snapshot, the snapshot is saved after that segment is durable, and a replay of
+//! the log restores the rest.
 //!
-//! Segments never change. An installed snapshot or a damaged file leaves a *gap*, which [`fetch`] fills from peers. A gap that no
-//! member can fill is *lost*, as are facts that have expired.
+//! Segments never change. An installed snapshot or a damaged file leaves a *gap*, which [`fetch`] fills from peers. A
+//! gap that no member can fill is *lost*, as are facts that have expired.
 
 pub(crate) mod fetch;
 mod files;
@@ -61,7 +62,8 @@ impl Default for FeedOptions {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FeedError {
-    /// The facts have expired, no member of the group has them, or a repair has skipped their numbers. The feed continues with `first`.
+    /// The facts have expired, no member of the group has them, or a repair has skipped their numbers. The feed
+    /// continues with `first`.
     #[error("facts before number {first} are no longer kept")]
     Gone { first: u64 },
     /// This replica is fetching the facts, or cannot read them now.
@@ -142,8 +144,8 @@ impl Feed {
         self.index().range()
     }
 
-    /// Whole entries, from the one with fact `from` on, until they have `limit` facts from there or their segment ends. Empty if
-    /// the replica has not reached `from`.
+    /// Whole entries, from the one with fact `from` on, until they have `limit` facts from there or their segment ends.
+    /// Empty if the replica has not reached `from`.
     pub async fn read(&self, from: u64, limit: usize) -> Result<Vec<Facts>, FeedError> {
         let wanted = from..from.saturating_add(limit as u64);
         let selected = self.select(from, |entries| {

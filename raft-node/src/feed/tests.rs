@@ -1,4 +1,5 @@
-//! Tests of one replica's feed on real files. Fetching is tested in `tests/three_nodes.rs`, and crashes in the simulator.
+//! Tests of one replica's feed on real files. Fetching is tested in `tests/three_nodes.rs`, and crashes in the
+//! simulator.
 
 use std::path::{Path, PathBuf};
 

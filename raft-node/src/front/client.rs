@@ -28,7 +28,8 @@ use crate::transport::wire::{ANOTHER_CLUSTER, Kind};
 
 /// Bytes of one stream that its reader has not taken. Small, because a slow buyer may keep them waiting.
 const STREAM_WINDOW_BYTES: u32 = 128 << 10;
-/// The same for all streams of a connection. The largest that HTTP/2 allows, so that slow readers do not delay the others.
+/// The same for all streams of a connection. The largest that HTTP/2 allows, so that slow readers do not delay the
+/// others.
 const CONNECTION_WINDOW_BYTES: u32 = i32::MAX as u32;
 const SILENCE_CHECK_INTERVAL: Duration = Duration::from_millis(100);
 

@@ -1,8 +1,8 @@
 //! The protocol for front nodes, which have no id, no disk and no vote (ADR 0100).
 //!
-//! A front can do three things at a node's listener for peers: propose the commands that the application allows, ask the
-//! application a query, and open a stream to it. Its frames have the sender [`FRONT`], and with TLS its certificate has the
-//! role [`ROLE`]. Such a certificate is accepted for nothing else.
+//! A front can do three things at a node's listener for peers: propose the commands that the application allows, ask
+//! the application a query, and open a stream to it. Its frames have the sender [`FRONT`], and with TLS its certificate
+//! has the role [`ROLE`]. Such a certificate is accepted for nothing else.
 
 mod client;
 

@@ -1,7 +1,7 @@
 //! This node's links with the other members, in both directions (ADR 0107).
 //!
-//! A node knows whose answers it receives. The peers' reports add whether they receive its answers, and whether a silent member
-//! still runs. A member that no peer reaches is down, and does not count against this node.
+//! A node knows whose answers it receives. The peers' reports add whether they receive its answers, and whether a
+//! silent member still runs. A member that no peer reaches is down, and does not count against this node.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -34,7 +34,8 @@ pub struct MemberLink {
     pub problem: Option<LinkProblem>,
     /// Further exchanges with a broken link until it counts.
     grace: u32,
-    /// The problem was logged. One that is not `Down` waits until it counts: it is normal while a restarted node connects.
+    /// The problem was logged. One that is not `Down` waits until it counts: it is normal while a restarted node
+    /// connects.
     is_logged: bool,
 }
 

@@ -14,7 +14,8 @@ pub enum Service {
     Mail = 2,
 }
 
-/// The bit of an [idle](crate::Node::set_idle) node. It also reports that it lacks payments, which earlier releases understand.
+/// The bit of an [idle](crate::Node::set_idle) node. It also reports that it lacks payments, which earlier releases
+/// understand.
 const IDLE: u32 = 4;
 
 impl fmt::Display for Service {
@@ -137,7 +138,8 @@ impl Health {
         Some(Problems::of(&peer.report))
     }
 
-    /// Whether a voter of the first group is better off than this node, and has no problem that is at least as bad as `problem`.
+    /// Whether a voter of the first group is better off than this node, and has no problem that is at least as bad as
+    /// `problem`.
     pub fn has_better_peer(&self, problem: Unfit) -> bool {
         let connectivity = self.connectivity();
         let mut peers = connectivity.voters.iter().filter_map(|node| self.problems_of(*node));

@@ -37,8 +37,8 @@ pub struct GroupDescription {
     pub is_unanswered: bool,
     /// Whether the answering replica has stopped because its state differs.
     pub is_quarantined: bool,
-    /// Whether the answering replica has caught up with a leader since its start. Otherwise a power cut can have taken entries
-    /// that it had applied.
+    /// Whether the answering replica has caught up with a leader since its start. Otherwise a power cut can have taken
+    /// entries that it had applied.
     pub has_caught_up: bool,
     /// Facts of the feed that the answering replica still has to fetch.
     pub missing_facts: u64,

@@ -39,8 +39,8 @@ pub trait Spawner: Send + Sync {
 }
 
 impl dyn Spawner {
-    /// Runs `work` as [`Spawner::spawn_io`] does, and waits for its result. The work cannot use timers. It finishes even if the
-    /// returned future is dropped.
+    /// Runs `work` as [`Spawner::spawn_io`] does, and waits for its result. The work cannot use timers. It finishes
+    /// even if the returned future is dropped.
     ///
     /// # Errors
     /// That of `work`, or its thread did not start or has panicked.

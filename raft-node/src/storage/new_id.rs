@@ -9,8 +9,8 @@ use crate::platform::Disk;
 /// It contains the id in decimal digits.
 pub const NODE_ID_FILE: &str = "node-id";
 
-/// Admits the stopped node of this directory under the unused id `node`. After a crash, the directory is either admitted under that
-/// id, or still empty and not admitted.
+/// Admits the stopped node of this directory under the unused id `node`. After a crash, the directory is either
+/// admitted under that id, or still empty and not admitted.
 ///
 /// # Errors
 /// Also if the directory was admitted, because it may have data.

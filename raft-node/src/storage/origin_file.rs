@@ -1,6 +1,7 @@
 //! The file `origin`: the state with which a restored or recovered cluster began.
 //!
-//! Persisted: the CRC-32 of the rest of the file and the origin's id, both in hex, and its description, separated by spaces.
+//! Persisted: the CRC-32 of the rest of the file and the origin's id, both in hex, and its description, separated by
+//! spaces.
 
 use std::fmt;
 

@@ -49,8 +49,8 @@ pub(crate) struct QuarantineRecord {
     /// The facts before this number follow from a state that was found equal; 0 if none is known.
     #[prost(uint64, tag = "5")]
     pub(crate) equal_feed_end: u64,
-    /// The last entry that it has applied. It builds no later snapshot, so a later one is another replica's, and ends the
-    /// quarantine.
+    /// The last entry that it has applied. It builds no later snapshot, so a later one is another replica's, and ends
+    /// the quarantine.
     #[prost(message, optional, tag = "6")]
     pub(crate) applied: Option<EntryId>,
 }
@@ -97,8 +97,8 @@ impl QuarantineFiles {
         &*self.platform.disk
     }
 
-    /// Writes the record durably, or with `None` removes it. On a full disk it waits for space. A failure is logged, because
-    /// neither the quarantine nor its end can wait for a disk that fails.
+    /// Writes the record durably, or with `None` removes it. On a full disk it waits for space. A failure is logged,
+    /// because neither the quarantine nor its end can wait for a disk that fails.
     pub(crate) async fn store(&self, record: Option<&QuarantineRecord>) {
         let (files, bytes) = (self.clone(), record.map(encode));
         let changing = self.changing.clone().lock_owned().await;

@@ -158,7 +158,8 @@ impl Network {
         calls
     }
 
-    /// Waits for the answers to the messages of one append. Returns the first that is not a complete success, or the last.
+    /// Waits for the answers to the messages of one append. Returns the first that is not a complete success, or the
+    /// last.
     async fn finish_append(&self, sent: Sent, time: Duration) -> Appended {
         let mut reply = Ok(None);
         for (number, (call, range)) in sent.into_iter().enumerate() {

@@ -326,8 +326,8 @@ pub(crate) fn vote_request_to_wire(request: &VoteRequest<TypeConfig>) -> Bytes {
     })
 }
 
-/// `own` is the receiver's vote. The frame does not name the leader that has authorized a transfer: it is the only leader of
-/// the term before the candidate's.
+/// `own` is the receiver's vote. The frame does not name the leader that has authorized a transfer: it is the only
+/// leader of the term before the candidate's.
 pub(crate) fn vote_request_from_wire(bytes: Bytes, own: Vote) -> Result<VoteRequest<TypeConfig>, DecodeError> {
     let message = peer::VoteRequest::decode(bytes)?;
     let last = message.last.map(log_id_from_wire);

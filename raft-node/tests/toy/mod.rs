@@ -25,8 +25,8 @@ pub const NEWER: &str = "a command of a newer release";
 /// A command after which a defective state machine panics.
 pub const POISON: &str = "poison";
 
-/// Stores the index at which each command was first applied, and answers with it. `due:<ms>` makes a tick due
-/// after that many ms. Each new command is a fact. `stray:<nodes>` leaves something of their own in these nodes' states.
+/// Stores the index at which each command was first applied, and answers with it. `due:<ms>` makes a tick due after
+/// that many ms. Each new command is a fact. `stray:<nodes>` leaves something of their own in these nodes' states.
 #[derive(Default)]
 pub struct Toy {
     first_index: BTreeMap<Bytes, u64>,
@@ -373,8 +373,8 @@ pub async fn eventually<T>(what: &str, mut check: impl FnMut() -> Option<T>) -> 
     panic!("{what}: not within 20 s");
 }
 
-/// Addresses that are free, and that no other test gets while this process runs. They are chosen here because a restarted node
-/// needs its old one.
+/// Addresses that are free, and that no other test gets while this process runs. They are chosen here because a
+/// restarted node needs its old one.
 pub fn free_addresses(count: u64) -> BTreeMap<u64, String> {
     // A test reserves a TCP port by binding the UDP port with the same number.
     static RESERVED: Mutex<Vec<UdpSocket>> = Mutex::new(Vec::new());

@@ -11,7 +11,8 @@ use x509_cert::der::Decode;
 use super::schedule::Validity;
 use crate::http_server::crypto_provider;
 
-/// A key on P-256: the only curve for accounts in `instant-acme`, and the fastest in handshakes. rcgen's default is another.
+/// A key on P-256: the only curve for accounts in `instant-acme`, and the fastest in handshakes. rcgen's default is
+/// another.
 pub(super) fn new_key() -> Result<KeyPair, rcgen::Error> {
     KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)
 }
@@ -34,7 +35,8 @@ pub(super) struct Certificate {
 
 impl Certificate {
     /// # Errors
-    /// The reason, if a part is missing or damaged, or the key belongs to another certificate. It quotes nothing of the text.
+    /// The reason, if a part is missing or damaged, or the key belongs to another certificate. It quotes nothing of the
+    /// text.
     pub(super) fn parse(pem: String) -> Result<Self, String> {
         let chain: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(pem.as_bytes()).collect();
         let chain = chain.map_err(|_| "it is not valid PEM")?;

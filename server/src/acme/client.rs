@@ -1,4 +1,5 @@
-//! The HTTP client of `instant-acme`, on `service-client`, which has the limits and the outgoing proxy of all other calls.
+//! The HTTP client of `instant-acme`, on `service-client`, which has the limits and the outgoing proxy of all other
+//! calls.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;

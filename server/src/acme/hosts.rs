@@ -102,7 +102,8 @@ impl Hosts {
     }
 }
 
-/// A name without a certificate gets the shop's. Browsers then explain the mismatch, and probes by IP address can connect.
+/// A name without a certificate gets the shop's. Browsers then explain the mismatch, and probes by IP address can
+/// connect.
 impl ResolvesServerCert for Hosts {
     fn resolve(&self, hello: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
         let host = hello.server_name().and_then(|name| self.find(name));

@@ -1,7 +1,7 @@
 //! The task that obtains and renews the certificate of one host.
 //!
-//! An order is stored as a failure before it begins. A process that keeps crashing therefore pauses like one whose orders
-//! fail, and cannot use up the authority's rate limits.
+//! An order is stored as a failure before it begins. A process that keeps crashing therefore pauses like one whose
+//! orders fail, and cannot use up the authority's rate limits.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -76,8 +76,8 @@ pub struct Acme {
 }
 
 impl Acme {
-    /// Loads the stored certificates of the origins `urls`, of which the shop's is the first, and orders missing ones in the
-    /// background. The others wait for [`Self::order_for_houses_after`].
+    /// Loads the stored certificates of the origins `urls`, of which the shop's is the first, and orders missing ones
+    /// in the background. The others wait for [`Self::order_for_houses_after`].
     ///
     /// # Errors
     /// The settings or the address for plain HTTP cannot be used. Nothing has been ordered or written then.
@@ -107,14 +107,16 @@ impl Acme {
         })
     }
 
-    /// Orders the certificates of houses' domains once the shop is open. A closed shop needs only its own, for its doors and admins.
+    /// Orders the certificates of houses' domains once the shop is open. A closed shop needs only its own, for its
+    /// doors and admins.
     pub(crate) fn order_for_houses_after(&mut self, opened: BoxFuture<'static, ()>) {
         let turns = self.turns_of_houses.clone();
         let granted = opened.map(move |()| turns.add_permits(HOUSE_ORDERS_MAX));
         self.keepers.spawn(granted);
     }
 
-    /// Returns when the shop's host has a certificate that has not expired. Until then, it calls `report` once for each failure.
+    /// Returns when the shop's host has a certificate that has not expired. Until then, it calls `report` once for each
+    /// failure.
     pub async fn shop_certificate(&self, mut report: impl FnMut(&Failure) + Send) {
         let mut changes = self.hosts.shop().state.receiver();
         let mut reported = None;

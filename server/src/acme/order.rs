@@ -78,8 +78,8 @@ impl Authority {
             .map_err(|why| Cause::Unexpected(format!("its certificate cannot be used: {why}")))
     }
 
-    /// The authority returns the account of a key that it has seen before, and otherwise creates one (RFC 8555 §7.3.1). This
-    /// accepts its terms of service.
+    /// The authority returns the account of a key that it has seen before, and otherwise creates one (RFC 8555 §7.3.1).
+    /// This accepts its terms of service.
     async fn account(&self, client: &AcmeClient) -> Result<Account, Cause> {
         let cause = |error| cause_of(error, client);
         let store = self.store.lock().await;

@@ -2,10 +2,12 @@
 
 use super::failure::Failure;
 
-/// Pauses after consecutive failures, of which the last is repeated. The first is short, because a restart during an order
-/// counts as a failure. Together they stay within Let's Encrypt's limit of five failed validations per host and hour.
+/// Pauses after consecutive failures, of which the last is repeated. The first is short, because a restart during an
+/// order counts as a failure. Together they stay within Let's Encrypt's limit of five failed validations per host and
+/// hour.
 const PAUSES_S: [u64; 7] = [5, 60, 120, 300, 600, 1_200, 3_600];
-/// After about two days of failures the domain is probably abandoned, and authorities suspend accounts that keep trying.
+/// After about two days of failures the domain is probably abandoned, and authorities suspend accounts that keep
+/// trying.
 const HOURLY_FAILURES_MAX: u32 = 50;
 const ABANDONED_PAUSE_S: u64 = 6 * 3_600;
 /// Bounds `Retry-After`. Let's Encrypt's longest limits last a week.

@@ -57,7 +57,8 @@ impl Store {
         self.folder.join(format!("{host}.failure.json"))
     }
 
-    /// The account's private key (PKCS #8). A new one is stored before it is used, so that no crash creates a second account.
+    /// The account's private key (PKCS #8). A new one is stored before it is used, so that no crash creates a second
+    /// account.
     pub(super) fn account_key(&self) -> Result<Vec<u8>, FileError> {
         let path = self.folder.join("account.key");
         let parse = |pem: String| KeyPair::from_pem(&pem).map_err(|_| "it contains no private key");

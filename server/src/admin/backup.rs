@@ -1,5 +1,5 @@
-//! `/admin/backup`: what a backup copies from a node. These are the commit indexes of its groups (*marks*),
-//! snapshot files (*bases*), log entries, older audit records, and the files to which the state refers. See `ops::backup`.
+//! `/admin/backup`: what a backup copies from a node. These are the commit indexes of its groups (*marks*), snapshot
+//! files (*bases*), log entries, older audit records, and the files to which the state refers. See `ops::backup`.
 //!
 //! Each response has a limited size and is read from a file or from memory, so a backup does not delay the
 //! node.
@@ -81,7 +81,8 @@ pub struct GroupCommitIndex {
     pub group: u32,
     /// Every entry that was acknowledged before the request has at most this index.
     pub index: u64,
-    /// The shard has no majority, so `index` is only the last entry that this node or a peer has applied. Only with `?lost_shards=true`.
+    /// The shard has no majority, so `index` is only the last entry that this node or a peer has applied. Only with
+    /// `?lost_shards=true`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_unconfirmed: bool,
 }
@@ -260,8 +261,8 @@ struct FileQuery {
     offset: u64,
 }
 
-/// A piece of an archived event, a hall plan or a picture; empty at its end. The file is verified, and repaired from a peer, before
-/// its first piece.
+/// A piece of an archived event, a hall plan or a picture; empty at its end. The file is verified, and repaired from a
+/// peer, before its first piece.
 async fn file(State(backups): State<Arc<Backups>>, Query(query): Query<FileQuery>) -> Response {
     let mut kinds = BlobKind::ALL.into_iter();
     let kind = kinds.find(|kind| kind.directory() == query.directory);
@@ -292,8 +293,8 @@ struct AuditQuery {
     end: u64,
 }
 
-/// The next audit records with these numbers, encoded as facts; empty if this node has no more. Those that it is still fetching are left
-/// out, because a backup must not wait for them.
+/// The next audit records with these numbers, encoded as facts; empty if this node has no more. Those that it is still
+/// fetching are left out, because a backup must not wait for them.
 async fn audit(State(backups): State<Arc<Backups>>, Query(query): Query<AuditQuery>) -> Response {
     let Some(feed) = backups.admin.node.feed(SYSTEM_GROUP) else {
         return export_error(&ExportError::NoGroup(SYSTEM_GROUP));

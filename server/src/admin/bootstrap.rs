@@ -1,6 +1,7 @@
 //! The setting `bootstrap`: the founder with the lowest id does what `usher init` does (ADR 0108).
 //!
-//! Every founder has to be new, not only a majority. Otherwise two nodes that have lost their disks would form a second cluster.
+//! Every founder has to be new, not only a majority. Otherwise two nodes that have lost their disks would form a second
+//! cluster.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -1,5 +1,5 @@
-//! `POST /admin/check` compares the replicas of a group. `POST /admin/trust-replica` resumes a group that has no majority of equal
-//! ones (ADR 0118).
+//! `POST /admin/check` compares the replicas of a group. `POST /admin/trust-replica` resumes a group that has no
+//! majority of equal ones (ADR 0118).
 
 use std::sync::Arc;
 use std::time::Duration;

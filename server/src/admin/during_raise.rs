@@ -1,5 +1,5 @@
-//! The routes for operators that a node answers while old data waits for its raise: those that show, save and repair the cluster.
-//! The routes of the export also wait until a restored shop is resumed.
+//! The routes for operators that a node answers while old data waits for its raise: those that show, save and repair
+//! the cluster. The routes of the export also wait until a restored shop is resumed.
 
 use std::sync::Arc;
 

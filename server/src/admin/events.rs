@@ -1,4 +1,5 @@
-//! `POST /admin/events/{id}/archive` and `/restore`: the archive of events, as organizers use it through the public API.
+//! `POST /admin/events/{id}/archive` and `/restore`: the archive of events, as organizers use it through the public
+//! API.
 
 use std::sync::Arc;
 

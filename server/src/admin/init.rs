@@ -34,7 +34,8 @@ pub(super) async fn init(State(admin): State<Arc<Admin>>, Extension(identity): E
                       node of a new one, or start this one without --join";
         return not_initialized(detail.to_owned());
     }
-    // In a cluster that exists, a group without voters is an added shard, which only its founders may initialize. Its version stays too.
+    // In a cluster that exists, a group without voters is an added shard, which only its founders may initialize. Its
+    // version stays too.
     if admin.shards() == 0 {
         match admin.node.initialize().await {
             Ok(()) | Err(InitializeError::AlreadyInitialized) => {}

@@ -1,7 +1,8 @@
 //! Revocation of an API key, and what becomes of the scanners, webhooks and members that it may have added.
 //!
-//! Scanners and webhooks that name the key end by themselves. Scanners from below cluster version 8 name none: like the webhooks of that
-//! time, they end with the last key of their house. Memberships do not record who has invited, so they stay and are reported.
+//! Scanners and webhooks that name the key end by themselves. Scanners from below cluster version 8 name none: like the
+//! webhooks of that time, they end with the last key of their house. Memberships do not record who has invited, so they
+//! stay and are reported.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

@@ -34,7 +34,8 @@ pub struct KeyRequest {
     /// Limits the key to one event.
     #[serde(default)]
     pub event: Option<String>,
-    /// The existing house for which an organizer's key acts. If absent, the key has a house of its own, which its successors keep.
+    /// The existing house for which an organizer's key acts. If absent, the key has a house of its own, which its
+    /// successors keep.
     #[serde(default)]
     pub house: Option<String>,
     /// The id of the key that this one succeeds. Both have the same role, name, event and house.

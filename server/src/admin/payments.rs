@@ -1,5 +1,5 @@
-//! The two sides of the books: payments as the provider lists them, and as the ledger has them. `usher payments` compares
-//! them. The node asks the provider, so that operators' machines need none of its keys.
+//! The two sides of the books: payments as the provider lists them, and as the ledger has them. `usher payments`
+//! compares them. The node asks the provider, so that operators' machines need none of its keys.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -90,7 +90,8 @@ pub struct ProviderPageView {
     /// For the next request; `None` after the last page of the last account.
     pub next: Option<String>,
     pub account: String,
-    /// Later movements of money can be missing in the account's list; absent if it is current. 0 if no report was found.
+    /// Later movements of money can be missing in the account's list; absent if it is current. 0 if no report was
+    /// found.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub complete_until_ms: Option<u64>,
     /// Earlier movements have to be in the list by now, wherever it ends; absent if it is current.

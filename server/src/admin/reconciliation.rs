@@ -1,7 +1,7 @@
 //! Routes for the reconciliation of a restored cluster with its payment providers.
 //!
-//! `POST /admin/reconcile` lists what was lost, or resumes the shop. `POST /admin/skip-reconciliation` allows refunds although a
-//! provider's list of payments cannot be read.
+//! `POST /admin/reconcile` lists what was lost, or resumes the shop. `POST /admin/skip-reconciliation` allows refunds
+//! although a provider's list of payments cannot be read.
 
 use std::sync::Arc;
 

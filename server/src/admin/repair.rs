@@ -44,8 +44,8 @@ pub struct RepairPlanView {
     pub complete_until: String,
     /// Members that did not answer, or have no usable copy. They can have later entries.
     pub unreachable: Vec<u64>,
-    /// Core nodes that are unreachable, or have restarted since the loss. They can have issued tickets that the copy lacks, so the
-    /// repair pauses the sales with seats in the shard.
+    /// Core nodes that are unreachable, or have restarted since the loss. They can have issued tickets that the copy
+    /// lacks, so the repair pauses the sales with seats in the shard.
     pub missing_cores: Vec<u64>,
     pub voters: Vec<u64>,
 }

@@ -1,4 +1,5 @@
-//! Staff: people who may sign in with a role. And the list of erased people and revoked consents, which a restore from a backup needs.
+//! Staff: people who may sign in with a role. And the list of erased people and revoked consents, which a restore from
+//! a backup needs.
 
 use std::sync::Arc;
 

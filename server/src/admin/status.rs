@@ -90,7 +90,8 @@ pub struct GroupView {
     /// Index of the last entry in the newest snapshot.
     pub snapshot: u64,
     pub voters: Vec<u64>,
-    /// Index of the first entry that is not applied, after a panic or a difference; absent while the replica applies entries.
+    /// Index of the first entry that is not applied, after a panic or a difference; absent while the replica applies
+    /// entries.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub halted_at: Option<u64>,
 }

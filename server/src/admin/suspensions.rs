@@ -1,4 +1,5 @@
-//! `POST /admin/payments/decide`: an operator's decision about a capture or refund that no settlement report decides (ADR 0144).
+//! `POST /admin/payments/decide`: an operator's decision about a capture or refund that no settlement report decides
+//! (ADR 0144).
 
 use std::sync::Arc;
 

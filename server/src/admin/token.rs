@@ -1,8 +1,9 @@
 //! The operator token, which protects a loopback `admin` listener without certificates from the machine's other users.
 //!
-//! The node writes it into its private data directory, and a refusal names that file, so commands find it without a setting. Each start
-//! draws a new one: a program that takes the port of a stopped node gets a token that will never be valid again. The token ends with the
-//! listener's address, so that a command sends it to no other listener that names the file.
+//! The node writes it into its private data directory, and a refusal names that file, so commands find it without a
+//! setting. Each start draws a new one: a program that takes the port of a stopped node gets a token that will never be
+//! valid again. The token ends with the listener's address, so that a command sends it to no other listener that names
+//! the file.
 
 use std::fs::OpenOptions;
 use std::io::{self, Write};
@@ -30,7 +31,8 @@ pub(crate) struct OperatorToken {
 }
 
 impl OperatorToken {
-    /// Writes the token of the listener, which has to be bound already. If that fails, the node sells all the same, and API keys work.
+    /// Writes the token of the listener, which has to be bound already. If that fails, the node sells all the same, and
+    /// API keys work.
     #[cfg_attr(madsim, allow(dead_code, reason = "used by the listeners"))]
     pub(crate) fn issue(data_dir: &Path, listener: SocketAddr, random: u128) -> Self {
         let token = format!("{random:032x}@{listener}");

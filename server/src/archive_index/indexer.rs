@@ -1,4 +1,5 @@
-//! The task that adds archived events to the index, and merges runs of similar size, so that their number grows logarithmically.
+//! The task that adds archived events to the index, and merges runs of similar size, so that their number grows
+//! logarithmically.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;

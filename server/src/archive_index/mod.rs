@@ -2,8 +2,8 @@
 //!
 //! It consists of sorted runs on the disk, and follows from the events' files. A damaged or missing run is built again.
 //!
-//! Safety: a payment whose order is in no archived event is refunded. A look-up therefore states whether the index was complete, and
-//! every block that it reads has a checksum.
+//! Safety: a payment whose order is in no archived event is refunded. A look-up therefore states whether the index was
+//! complete, and every block that it reads has a checksum.
 
 mod indexer;
 mod run;

@@ -1,7 +1,7 @@
 //! Fetching of the files that the catalogue refers to, and removal of those that it has not referred to for a day.
 //!
-//! The day protects a file between its upload and the command that refers to it, and the files of a running backup. It is counted in
-//! memory, so it begins again with the node, and whenever the file is stored again.
+//! The day protects a file between its upload and the command that refers to it, and the files of a running backup. It
+//! is counted in memory, so it begins again with the node, and whenever the file is stored again.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

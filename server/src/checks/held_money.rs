@@ -1,6 +1,7 @@
 //! The problem of money that does not move until a person acts.
 //!
-//! The box office's own debts are its daily work, and do not count. A closed shop and a repair are problems of another kind.
+//! The box office's own debts are its daily work, and do not count. A closed shop and a repair are problems of another
+//! kind.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;

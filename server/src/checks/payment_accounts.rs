@@ -1,4 +1,5 @@
-//! The problems of keys and accounts that a payment provider refuses, and of webhooks that it does not send or this node refuses.
+//! The problems of keys and accounts that a payment provider refuses, and of webhooks that it does not send or this
+//! node refuses.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -13,7 +14,8 @@ use super::UNANSWERED_MAX;
 
 /// Time between checks of accepted keys. Stripe allows an account without sales 10,000 reads a month.
 const INTERVAL: Duration = Duration::from_hours(1);
-/// Time between checks while an account or its webhook does not work. That can last for days, and each check takes four reads.
+/// Time between checks while an account or its webhook does not work. That can last for days, and each check takes four
+/// reads.
 const FAULT_INTERVAL: Duration = Duration::from_mins(15);
 /// Time between checks after a refusal, or while calls have unknown outcomes.
 const DOUBT_INTERVAL: Duration = Duration::from_mins(1);

@@ -1,5 +1,5 @@
-//! The task that acts on a node's [`ClockWatch`]: it pauses the expiry of stored data after a gap, and resets the clocks of a single
-//! node's groups to a corrected clock.
+//! The task that acts on a node's [`ClockWatch`]: it pauses the expiry of stored data after a gap, and resets the
+//! clocks of a single node's groups to a corrected clock.
 
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, Weak};

@@ -1,8 +1,8 @@
 //! Protection from a wall clock that no other node contradicts (ADR 0002).
 //!
-//! A node cannot tell a long outage from a wrong clock, and has to sell after an outage. It therefore does nothing irreversible by
-//! schedule for a day after a long gap in its times. A single node also waits while the beacon contradicts its clock, and resets the
-//! groups' clocks when its own was corrected.
+//! A node cannot tell a long outage from a wrong clock, and has to sell after an outage. It therefore does nothing
+//! irreversible by schedule for a day after a long gap in its times. A single node also waits while the beacon
+//! contradicts its clock, and resets the groups' clocks when its own was corrected.
 
 mod follow;
 mod record;
@@ -25,8 +25,8 @@ pub const FILE: &str = "clock";
 
 /// The file is rewritten when the time has moved by this much.
 const WRITE_INTERVAL_MS: u64 = 10 * 60_000;
-/// A start compares the clock with the beacon if it is further than this from the stored time, and waits while it is further from
-/// the beacon. Clocks that only drift stay below it, and a wrong time zone does not.
+/// A start compares the clock with the beacon if it is further than this from the stored time, and waits while it is
+/// further from the beacon. Clocks that only drift stay below it, and a wrong time zone does not.
 const START_OFFSET_MS_MAX: u64 = 30 * 60_000;
 const CONTRADICTION_PAUSE: Duration = Duration::from_secs(3);
 

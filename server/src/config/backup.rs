@@ -14,7 +14,8 @@ pub struct BackupSettings {
     /// A directory, `s3://BUCKET/PREFIX`, or [`NO_PLACE`]. Without it, the node takes no backups either.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
-    /// The access key and the secret key of the bucket, each on a line. `None`: the `AWS_` variables say how it is reached.
+    /// The access key and the secret key of the bucket, each on a line. `None`: the `AWS_` variables say how it is
+    /// reached.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub s3_keys_file: Option<PathBuf>,
     /// `None`: Amazon S3. It needs `s3_keys_file`, and so does the region.

@@ -196,7 +196,8 @@ impl Config {
         Ok(config)
     }
 
-    /// The settings that are given although a front has no use for them. They are no error, because the container image sets one.
+    /// The settings that are given although a front has no use for them. They are no error, because the container image
+    /// sets one.
     pub(crate) fn ignored_by_front(&self) -> impl Iterator<Item = &'static str> {
         let data_dir = (self.data_dir != Path::new("")).then_some("data_dir");
         data_dir

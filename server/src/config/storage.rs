@@ -1,4 +1,5 @@
-//! The sections `[archive]`, `[feed]`, `[scrub]` and `[retention]`: how long data is kept, and how often it is read back.
+//! The sections `[archive]`, `[feed]`, `[scrub]` and `[retention]`: how long data is kept, and how often it is read
+//! back.
 
 use back_office::retention::RetentionPeriods;
 use serde::{Deserialize, Serialize};

@@ -1,6 +1,7 @@
 //! Validation of all settings, which reports each error by the name of its field.
 //!
-//! Ranges and dependencies between fields are rows of one table. A section that has to be parsed is checked in its own file.
+//! Ranges and dependencies between fields are rows of one table. A section that has to be parsed is checked in its own
+//! file.
 
 use std::path::Path;
 

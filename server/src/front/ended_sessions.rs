@@ -1,6 +1,8 @@
-//! A front's copy of the sessions that were ended, so that it refuses their tokens without asking a core node each time.
+//! A front's copy of the sessions that were ended, so that it refuses their tokens without asking a core node each
+//! time.
 //!
-//! A session that is not listed counts as running. A new one therefore works at once, and an ended one until the next update.
+//! A session that is not listed counts as running. A new one therefore works at once, and an ended one until the next
+//! update.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, PoisonError, RwLock};

@@ -1,7 +1,7 @@
 //! Forwards requests to core nodes.
 //!
-//! A core node acts only after the front has confirmed the request, which it does when the stream is open. Until then, the
-//! request can go to another node. After that, only one that changes nothing can.
+//! A core node acts only after the front has confirmed the request, which it does when the stream is open. Until then,
+//! the request can go to another node. After that, only one that changes nothing can.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;

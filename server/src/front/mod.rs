@@ -1,4 +1,5 @@
-//! Front nodes, which have no disk, no id and no vote (ADR 0100). `api::front_routes` decides which requests they answer.
+//! Front nodes, which have no disk, no id and no vote (ADR 0100). `api::front_routes` decides which requests they
+//! answer.
 //!
 //! | module | contents |
 //! |---|---|
@@ -162,7 +163,8 @@ impl Front {
     }
 }
 
-/// Runs a front on this machine until `stop` resolves. It then reports that it is not ready, and finishes pending requests.
+/// Runs a front on this machine until `stop` resolves. It then reports that it is not ready, and finishes pending
+/// requests.
 #[cfg(not(madsim))]
 pub fn serve_front(
     config: Config,

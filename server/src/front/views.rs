@@ -1,7 +1,8 @@
-//! A front's views: copies of the seats and waiting rooms of the events that its buyers ask for, with their part of the catalogue.
+//! A front's views: copies of the seats and waiting rooms of the events that its buyers ask for, with their part of the
+//! catalogue.
 //!
-//! Invariants: a view never goes back to an earlier log index, and its age is an upper bound. The age counts from when the front
-//! *asked*, plus the age of the replica that answered.
+//! Invariants: a view never goes back to an earlier log index, and its age is an upper bound. The age counts from when
+//! the front *asked*, plus the age of the replica that answered.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -217,7 +218,8 @@ impl Views {
         self.write().catalogue.adopt_cluster(excerpt);
     }
 
-    /// Drops the views that are not needed, and asks for the changes of the others and for the wanted ones. `None` if there are none.
+    /// Drops the views that are not needed, and asks for the changes of the others and for the wanted ones. `None` if
+    /// there are none.
     pub(super) fn next_query(&self) -> Option<v1::ViewsQuery> {
         let mut wanted = std::mem::take(&mut *self.wanted());
         let (mut state, now_ms) = (self.write(), self.now_ms());

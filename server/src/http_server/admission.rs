@@ -24,8 +24,8 @@ use crate::routes::Routes;
 
 /// See [`Terms::head_timeout`].
 const HEAD_TIMEOUT: Duration = Duration::from_secs(10);
-/// The same for proxies. They keep idle connections, and a request on one that is being closed here would fail. nginx and AWS
-/// keep them for one minute, Caddy for two and Google for ten.
+/// The same for proxies. They keep idle connections, and a request on one that is being closed here would fail. nginx
+/// and AWS keep them for one minute, Caddy for two and Google for ten.
 const PROXY_TIMEOUT: Duration = Duration::from_secs(660);
 /// The same for connections above a limit.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(2);

@@ -30,7 +30,8 @@ fn remedy(addr: &SocketAddr, error: &io::Error) -> String {
     }
 }
 
-/// `[::]` stands for all addresses. Linux serves IPv4 on it too, and a machine without IPv6 listens on `0.0.0.0` instead.
+/// `[::]` stands for all addresses. Linux serves IPv4 on it too, and a machine without IPv6 listens on `0.0.0.0`
+/// instead.
 pub(crate) async fn bind(addr: SocketAddr) -> Result<TcpListener, ListenError> {
     let is_refused = |kind| matches!(kind, ErrorKind::AddrInUse | ErrorKind::PermissionDenied);
     let bound = match listen(addr).await {

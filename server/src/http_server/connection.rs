@@ -23,8 +23,8 @@ use crate::routes::Routes;
 /// How long a client may accept no bytes while some are waiting for it.
 const WRITE_TIME_MAX: Duration = Duration::from_secs(30);
 
-/// Bounds a connection's buffer, and so the head of a request. It holds the 64 KiB of headers that proxies are asked to accept, and
-/// 8 KiB for the request line and the headers that a proxy adds.
+/// Bounds a connection's buffer, and so the head of a request. It holds the 64 KiB of headers that proxies are asked to
+/// accept, and 8 KiB for the request line and the headers that a proxy adds.
 const BUFFER_BYTES_MAX: usize = 72 << 10;
 
 /// How a connection is served.
@@ -66,7 +66,8 @@ where
             idle.answered(response.extensions().get::<QueuePoll>().is_some());
             let status = response.status();
             head.expect_next();
-            // A large head's permit returns when the connection ends. After an error, the rest of a large body is probably unread.
+            // A large head's permit returns when the connection ends. After an error, the rest of a large body is
+            // probably unread.
             if has_large_head || has_large_body && (status.is_client_error() || status.is_server_error()) {
                 let close = HeaderValue::from_static("close");
                 response.headers_mut().insert(header::CONNECTION, close);

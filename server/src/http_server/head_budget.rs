@@ -1,7 +1,8 @@
 //! The memory budget for large request heads and TLS handshakes.
 //!
-//! Both are buffered until they are complete. Every connection may buffer a small one. A larger one needs a permit of its listener, or
-//! the connection is closed. A head keeps its permit until the connection ends, because hyper's buffer does not shrink.
+//! Both are buffered until they are complete. Every connection may buffer a small one. A larger one needs a permit of
+//! its listener, or the connection is closed. A head keeps its permit until the connection ends, because hyper's buffer
+//! does not shrink.
 
 use std::io;
 use std::pin::Pin;
@@ -12,7 +13,8 @@ use std::task::{Context, Poll, ready};
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, ReadBuf};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
-/// The largest head without a permit, and the largest read. hyper's buffer starts with 8 KiB, and grows when a read fills it.
+/// The largest head without a permit, and the largest read. hyper's buffer starts with 8 KiB, and grows when a read
+/// fills it.
 const SMALL_BYTES_MAX: usize = (8 << 10) - 1;
 /// A large head takes the memory of about four connections.
 const CONNECTIONS_PER_PERMIT: usize = 64;

@@ -1,7 +1,8 @@
 //! The timer for the head of a connection's next request, which waits longer after a poll of a waiting room.
 //!
-//! hyper has one timeout per connection. If it were shorter than the pause between polls, each poll would cost a TLS handshake;
-//! if it were longer for all, every browser would keep the connections on which it has loaded a page's files.
+//! hyper has one timeout per connection. If it were shorter than the pause between polls, each poll would cost a TLS
+//! handshake; if it were longer for all, every browser would keep the connections on which it has loaded a page's
+//! files.
 
 use std::pin::Pin;
 use std::sync::Arc;

@@ -15,7 +15,8 @@ use super::head_budget::{HeadBudget, Metered};
 /// How long a client may take for the handshake.
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// Accepts TLS connections of buyers. It asks for the certificate in each handshake, so certificates can change at any time.
+/// Accepts TLS connections of buyers. It asks for the certificate in each handshake, so certificates can change at any
+/// time.
 pub struct PublicTls(TlsAcceptor);
 
 impl PublicTls {

@@ -1,7 +1,7 @@
 //! A listener for a few simple pages, which needs no node: the challenges of ACME, a shop's setup, and a rehearsal.
 //!
-//! Each connection carries one request. If there are too many, the client with the most connections loses its oldest, so
-//! that one client cannot keep the others out.
+//! Each connection carries one request. If there are too many, the client with the most connections loses its oldest,
+//! so that one client cannot keep the others out.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::net::SocketAddr;

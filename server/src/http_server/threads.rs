@@ -1,9 +1,9 @@
 //! The threads that serve the public listener.
 //!
-//! Consensus needs several steps for a command, and each of them waits until the tasks before it have run. In one runtime
-//! with thousands of requests, these waits added up to seconds (`usher bench overload`). With threads of their
-//! own, consensus and requests share the processors as the operating system divides them. Requests of staff have further
-//! threads for the same reason: see [`api::OfficeThreads`].
+//! Consensus needs several steps for a command, and each of them waits until the tasks before it have run. In one
+//! runtime with thousands of requests, these waits added up to seconds (`usher bench overload`). With threads of their
+//! own, consensus and requests share the processors as the operating system divides them. Requests of staff have
+//! further threads for the same reason: see [`api::OfficeThreads`].
 //!
 //! The operators' listener stays with consensus, so that it answers under overload. Beside 640 clients that never
 //! pause, the p99 of a purchase fell from about 3 s to 0.4 s. tokio has no priorities. Pinned threads, scheduling

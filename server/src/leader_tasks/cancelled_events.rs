@@ -1,12 +1,12 @@
 //! Ends all orders of cancelled events while this node leads their home shard: holds are released, and paid orders are
 //! refunded. A reservation of the box office is closed only after its customer's email is in the outbox.
 //!
-//! What is left to do follows from the orders' states, so a new leader continues where this one stopped. Refunds begin only
-//! while few calls to the payment provider are under way, so that buyers of other events can still pay. Refunds that the provider
-//! has accepted or refused are no such calls, and do not stop others. Houses take turns.
+//! What is left to do follows from the orders' states, so a new leader continues where this one stopped. Refunds begin
+//! only while few calls to the payment provider are under way, so that buyers of other events can still pay. Refunds
+//! that the provider has accepted or refused are no such calls, and do not stop others. Houses take turns.
 //!
-//! Online money that an exchange has brought goes back to the earlier order's payment (`sale::cancelled_exchange`). That order can be in
-//! a shard that a shard node lacks, so the leader of the system group does it.
+//! Online money that an exchange has brought goes back to the earlier order's payment (`sale::cancelled_exchange`).
+//! That order can be in a shard that a shard node lacks, so the leader of the system group does it.
 
 use std::collections::BTreeSet;
 use std::time::Duration;

@@ -1,5 +1,5 @@
-//! Brings a shard in line with the catalogue: raises its cluster version, installs its new and changed events, and removes
-//! deleted ones.
+//! Brings a shard in line with the catalogue: raises its cluster version, installs its new and changed events, and
+//! removes deleted ones.
 //!
 //! The catalogue records what each shard has confirmed. The leader of each shard proposes the rest, so a shard without
 //! a leader does not delay the others.
@@ -79,8 +79,8 @@ impl Missing {
     }
 }
 
-/// The cluster version that a shard has to be told, if it decides by the version `known`. Before the raise, members of earlier releases
-/// may be running, which cannot all decode the command.
+/// The cluster version that a shard has to be told, if it decides by the version `known`. Before the raise, members of
+/// earlier releases may be running, which cannot all decode the command.
 fn version_to_set(cluster: u16, known: u16) -> Option<u16> {
     (cluster > known && cluster >= version::PREVIOUS).then_some(cluster)
 }
@@ -173,8 +173,8 @@ async fn remove(client: &Client, shard: ShardId, event: EventId) -> bool {
 mod tests {
     use super::*;
 
-    /// A cluster of version 2 was upgraded node by node. The first new leader of a shard told it the version, which the other
-    /// nodes could not decode: both stopped, and the majority was lost.
+    /// A cluster of version 2 was upgraded node by node. The first new leader of a shard told it the version, which the
+    /// other nodes could not decode: both stopped, and the majority was lost.
     #[test]
     fn shards_are_told_no_version_that_replicas_of_earlier_releases_cannot_decode() {
         let untold = version::OLDEST;

@@ -1,4 +1,5 @@
-//! Conversion into files of the hall plans and pictures that were stored below cluster version 5, by the leader of the system group.
+//! Conversion into files of the hall plans and pictures that were stored below cluster version 5, by the leader of the
+//! system group.
 
 use std::time::Duration;
 

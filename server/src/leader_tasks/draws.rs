@@ -1,7 +1,7 @@
 //! Brings the beacon's values to the waiting rooms whose rosters are closed, while this node leads their shard.
 //!
-//! Admission waits until the value is there: there is no other way to draw. If no beacon server can be reached from here,
-//! anyone can submit the value (`POST /api/v1/events/{id}/queue/draw`).
+//! Admission waits until the value is there: there is no other way to draw. If no beacon server can be reached from
+//! here, anyone can submit the value (`POST /api/v1/events/{id}/queue/draw`).
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -27,7 +27,8 @@ pub struct DrawTask {
     pub replicas: Arc<Replicas>,
 }
 
-/// The events of a shard whose public draw is still to come, so that a look does not read the waiting rooms of all events.
+/// The events of a shard whose public draw is still to come, so that a look does not read the waiting rooms of all
+/// events.
 #[derive(Default)]
 struct UpcomingDraws {
     events: BTreeSet<EventId>,

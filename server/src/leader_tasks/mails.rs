@@ -1,5 +1,6 @@
-//! Sends emails while this node leads the system group: sign-in codes, the outbox of the people's store, announcements, reminders,
-//! and the emails about the orders and ballots of every shard. One sender can keep to the limits of the provider's account (ADR 0134).
+//! Sends emails while this node leads the system group: sign-in codes, the outbox of the people's store, announcements,
+//! reminders, and the emails about the orders and ballots of every shard. One sender can keep to the limits of the
+//! provider's account (ADR 0134).
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,5 +1,5 @@
-//! Applies stored payment webhooks, ends expired suspensions and voids test orders while this node leads the system group, which has the
-//! inbox and the accounts.
+//! Applies stored payment webhooks, ends expired suspensions and voids test orders while this node leads the system
+//! group, which has the inbox and the accounts.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -17,7 +17,8 @@ use crate::origin_cluster;
 const PAUSE: Duration = Duration::from_millis(500);
 /// Looks at the inbox for each look at the suspensions.
 const LOOKS_PER_ROUND: u32 = 20;
-/// The pause between two looks for doubtful failures. The worker has longer pauses between its downloads of settlement reports.
+/// The pause between two looks for doubtful failures. The worker has longer pauses between its downloads of settlement
+/// reports.
 const DOUBTS_PAUSE: Duration = Duration::from_secs(1);
 
 pub struct PaymentInboxTask {

@@ -1,4 +1,5 @@
-//! Reconciles repaired shards with the others, and them or a restored cluster with the payment provider, while this node leads the system group ([`services::restore`]).
+//! Reconciles repaired shards with the others, and them or a restored cluster with the payment provider, while this
+//! node leads the system group ([`services::restore`]).
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,4 +1,5 @@
-//! Offers seats of sold-out events to their waiting lists while this node leads the system group, which stores the lists.
+//! Offers seats of sold-out events to their waiting lists while this node leads the system group, which stores the
+//! lists.
 
 use after_sale::standby::serve_standby_lists;
 use base::Context;

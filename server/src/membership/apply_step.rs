@@ -140,8 +140,8 @@ async fn confirm_applied(client: &Client, observed: &ClusterObservation, group: 
     }
 }
 
-/// Checks that the observed placement is the present one. By a later one, a shard node may be about to close the replica that would
-/// get a vote.
+/// Checks that the observed placement is the present one. By a later one, a shard node may be about to close the
+/// replica that would get a vote.
 async fn confirm_placement(client: &Client, replicas: &Replicas, observed: &ClusterObservation) -> Result<(), String> {
     let caught_up = async {
         let index = client.read_index(SYSTEM_GROUP, STEP_TIMEOUT).await?;

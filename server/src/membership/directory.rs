@@ -4,7 +4,8 @@ use cluster::SYSTEM_GROUP;
 use cluster::members::Registry;
 use raft_node::Directory;
 
-/// For each shard: its preferred leader, its desired voters, and then the core nodes, which know the leader also during a move.
+/// For each shard: its preferred leader, its desired voters, and then the core nodes, which know the leader also during
+/// a move.
 pub(crate) fn directory(registry: &Registry) -> Directory {
     let shards = registry.placement().groups.iter();
     let shards = shards.filter(|(group, _)| **group != SYSTEM_GROUP);

@@ -1,7 +1,8 @@
-//! A condition for the removal of a running node from a group: no remaining member is still fetching facts of its feed (P12).
+//! A condition for the removal of a running node from a group: no remaining member is still fetching facts of its feed
+//! (P12).
 //!
-//! Only members are asked for facts, and a new one votes before it has the older ones. The wait ends, because a member gives up facts
-//! that no other one has.
+//! Only members are asked for facts, and a new one votes before it has the older ones. The wait ends, because a member
+//! gives up facts that no other one has.
 
 use std::collections::BTreeSet;
 use std::time::Duration;

@@ -57,7 +57,8 @@ pub fn last_replica_removal(node: u64) -> Step {
     Step::RemoveLearner { group, node }
 }
 
-/// Counts the files with too few copies that the leaving node has or, if it is silent, may have; and those of them that no node can send.
+/// Counts the files with too few copies that the leaving node has or, if it is silent, may have; and those of them that
+/// no node can send.
 fn count_lacking(count: usize, leaving: Option<&[bool]>, remaining: &[Vec<bool>], required: usize) -> (usize, usize) {
     let (mut files, mut unavailable) = (0, 0);
     for file in (0..count).filter(|file| leaving.is_none_or(|held| held[*file])) {

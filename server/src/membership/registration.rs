@@ -149,7 +149,8 @@ impl Registration {
         None
     }
 
-    /// Tries this node's id and those of its replacements, until one is granted. An id whose answer was lost is skipped.
+    /// Tries this node's id and those of its replacements, until one is granted. An id whose answer was lost is
+    /// skipped.
     async fn claim(&self, client: &Client) -> Result<u64, String> {
         let (mut node, mut logged) = (self.node, String::new());
         loop {

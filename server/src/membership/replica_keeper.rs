@@ -1,8 +1,8 @@
-//! Opens and closes this node's replicas as the placement in its catalogue says, and founds added shards (ADR 0101) and the
-//! generations of repaired ones (ADR 0117).
+//! Opens and closes this node's replicas as the placement in its catalogue says, and founds added shards (ADR 0101) and
+//! the generations of repaired ones (ADR 0117).
 //!
-//! A catalogue replica that is behind only repeats decisions that were right at their time: the placement keeps a replica open
-//! until its node has left the group.
+//! A catalogue replica that is behind only repeats decisions that were right at their time: the placement keeps a
+//! replica open until its node has left the group.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -82,7 +82,8 @@ impl Drop for ReplicaKeeper {
 type Revision = (u64, u64);
 
 impl Kept {
-    /// Acts on the catalogue, unless it is still at revision `done`. Returns its revision; `None` if something has to be repeated.
+    /// Acts on the catalogue, unless it is still at revision `done`. Returns its revision; `None` if something has to
+    /// be repeated.
     async fn follow(&self, done: Option<Revision>) -> Result<Option<Revision>, String> {
         let revision = self.replicas.catalogue_revision();
         if done == Some(revision) {

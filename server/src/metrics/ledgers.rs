@@ -72,8 +72,8 @@ pub(super) struct LedgerStatus {
 }
 
 impl LedgerStatus {
-    /// `now` is the wall clock: the ledger's own one stands still while nothing is proposed, for example at night while a refund
-    /// fails again and again.
+    /// `now` is the wall clock: the ledger's own one stands still while nothing is proposed, for example at night while
+    /// a refund fails again and again.
     pub(super) fn of(ledger: &Ledger, now: Timestamp) -> Self {
         let payments = ledger.payments_due_count() as u64;
         let payment_age_ms = match payments {

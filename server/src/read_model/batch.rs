@@ -1,7 +1,7 @@
 //! Consecutive facts of a group that are written together.
 //!
-//! Inserts into the database are slow. A batch has one line per key, and is written in the order of its keys, so that each
-//! page is loaded once.
+//! Inserts into the database are slow. A batch has one line per key, and is written in the order of its keys, so that
+//! each page is loaded once.
 
 use std::collections::BTreeMap;
 

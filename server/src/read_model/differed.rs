@@ -1,7 +1,7 @@
 //! Removal of the lines that a replica has added before it was found to differ, and was rebuilt (ADR 0118).
 //!
-//! The group's feed is then followed again from its beginning. Histories keep the lines whose facts the feed no longer has, because
-//! nothing could replace them.
+//! The group's feed is then followed again from its beginning. Histories keep the lines whose facts the feed no longer
+//! has, because nothing could replace them.
 
 use catalogue::backend::SYSTEM;
 use ledger::{OrderId, ShardId, TicketId};
@@ -19,8 +19,8 @@ pub fn is_handled(store: &Store, group: ShardId, checkpoint: u64) -> Result<bool
     Ok(handled.is_some_and(|bytes| keys::last_u64(&bytes) == Some(checkpoint)))
 }
 
-/// Removes the group's lines, except those of histories before fact `first`, and its progress. Returns false if `pause` has aborted
-/// it by returning true.
+/// Removes the group's lines, except those of histories before fact `first`, and its progress. Returns false if `pause`
+/// has aborted it by returning true.
 pub fn remove_lines(
     store: &Store,
     group: ShardId,

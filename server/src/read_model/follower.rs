@@ -16,7 +16,8 @@ use super::{differed, histories, holds};
 use crate::feed;
 use crate::machines::Replicas;
 
-/// From this number of new facts on, a round waits for more ([`Schedule::rush_interval`](super::pacer::Schedule::rush_interval)).
+/// From this number of new facts on, a round waits for more
+/// ([`Schedule::rush_interval`](super::pacer::Schedule::rush_interval)).
 const RUSH_FACTS_MIN: u64 = 500;
 /// The lines of such a batch take about 2 MB.
 const BATCH_FACTS_MAX: u64 = 32_000;
@@ -57,7 +58,8 @@ impl Follower {
         }
     }
 
-    /// Starts over if the replica was rebuilt after a difference that the database has not handled. Returns whether it has.
+    /// Starts over if the replica was rebuilt after a difference that the database has not handled. Returns whether it
+    /// has.
     pub fn start_over_if_rebuilt(&mut self, client: &Client, slot: &Slot, pacer: &mut Pacer) -> bool {
         let group = self.group;
         let Some(checkpoint) = client.rebuilt_after(group.0.into()) else {

@@ -1,6 +1,7 @@
 //! The index of histories: changes by their order or ticket, and audit records by the ids in their details.
 //!
-//! It holds copies, so its lines stay when the feed or the audit log no longer has them. Writing a line twice changes nothing.
+//! It holds copies, so its lines stay when the feed or the audit log no longer has them. Writing a line twice changes
+//! nothing.
 
 use base::read_model::{IndexedChanges, subject_of};
 use catalogue::feed::{Fact, FeedLine};

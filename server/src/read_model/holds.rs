@@ -29,7 +29,8 @@ pub fn are_stored(ledger: &Ledger) -> bool {
 pub struct Holds(Mutex<BTreeMap<Key, OrderLine>>);
 
 impl Holds {
-    /// Replaces a shard's lines with the unpaid orders of its ledger. Facts that the ledger includes may be applied again.
+    /// Replaces a shard's lines with the unpaid orders of its ledger. Facts that the ledger includes may be applied
+    /// again.
     pub fn refill(&self, ledger: &Ledger) {
         let unpaid = ledger.orders().into_iter().filter(|order| !order.is_sold());
         let unpaid = unpaid.map(|order| {

@@ -1,7 +1,7 @@
 //! Import of the feeds that releases up to cluster version 4 kept in the database.
 //!
-//! Their facts go into the gaps of the segments, so that readers' cursors survive the upgrade, and into the histories, which keep
-//! them even if they are too old for the feed. The newest come first, because most cursors point there.
+//! Their facts go into the gaps of the segments, so that readers' cursors survive the upgrade, and into the histories,
+//! which keep them even if they are too old for the feed. The newest come first, because most cursors point there.
 //!
 //! A chunk has whole entries: log index (8), time in ms (8), number of changes (4), and the changes as in a segment.
 

@@ -1,6 +1,7 @@
 //! The buyers' lists of orders and tickets, and their queries.
 //!
-//! A line holds the whole state of its order or ticket, so facts that are applied again, in order, lead to the same lists.
+//! A line holds the whole state of its order or ticket, so facts that are applied again, in order, lead to the same
+//! lists.
 
 use std::collections::BTreeMap;
 use std::ops::Bound::{Excluded, Included};

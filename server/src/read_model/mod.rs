@@ -6,9 +6,9 @@
 //!  ledgers, audit log ───────┘ when the feed lacks facts
 //! ```
 //!
-//! It is a reader of the feeds like any other (ADR 0091). A missing, damaged or outdated database is built again; it never keeps a node
-//! from starting or from applying entries. If the disk is full, the database is closed, and continues later where it stopped.
-//! After a repair of a shard, it drops what the lost entries had added (ADR 0117).
+//! It is a reader of the feeds like any other (ADR 0091). A missing, damaged or outdated database is built again; it
+//! never keeps a node from starting or from applying entries. If the disk is full, the database is closed, and
+//! continues later where it stopped. After a repair of a shard, it drops what the lost entries had added (ADR 0117).
 //!
 //! | module | contents |
 //! |---|---|
@@ -77,7 +77,8 @@ pub struct ReadModel {
 }
 
 impl ReadModel {
-    /// Starts the writer, which opens the database in the node's data directory, and ends the wait of the node's feeds for an import.
+    /// Starts the writer, which opens the database in the node's data directory, and ends the wait of the node's feeds
+    /// for an import.
     pub fn start(config: &Config, node: &Node, replicas: Arc<Replicas>, platform: &Platform) -> Self {
         let options = Options {
             root: config.data_dir.join("read-model"),
@@ -145,7 +146,8 @@ impl ReadModel {
     }
 }
 
-/// Ends the feeds' wait for an import when the writer hangs. Their readers would otherwise be told to try again for ever.
+/// Ends the feeds' wait for an import when the writer hangs. Their readers would otherwise be told to try again for
+/// ever.
 async fn finish_import_if_stuck(control: Arc<Control>, feeds: Vec<Feed>, stuck_after: Duration) {
     let mut seen = None;
     while seen != Some(control.pauses()) {

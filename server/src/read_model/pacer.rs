@@ -1,7 +1,7 @@
 //! The writer's share of the CPU, and the signal that stops it.
 //!
-//! The writer always has a small share. Beyond it, it works only while cores are idle, which it checks between steps of less than a
-//! millisecond. It keeps its priority, because it takes locks that the applier needs too.
+//! The writer always has a small share. Beyond it, it works only while cores are idle, which it checks between steps of
+//! less than a millisecond. It keeps its priority, because it takes locks that the applier needs too.
 //!
 //! With only its fixed 4 % of a core, lists fell behind above about 4,000 operations a second. Idle cores are read from
 //! `/proc/loadavg`, which `ProcSubset=pid` hides and which describes the host. A small container on a busy host, or
@@ -33,7 +33,8 @@ pub struct Schedule {
     pub flush_interval: Duration,
     /// Time between two rebuilds of the same group, or two attempts to open a database.
     pub retry_interval: Duration,
-    /// How long facts that the node is fetching are waited for. Most gaps are filled sooner than a rebuild would be finished.
+    /// How long facts that the node is fetching are waited for. Most gaps are filled sooner than a rebuild would be
+    /// finished.
     pub fetch_wait: Duration,
     /// Time without a pause after which the writer counts as stuck.
     pub stuck_after: Duration,
@@ -135,7 +136,8 @@ impl Pacer {
         has_time
     }
 
-    /// Blocks the thread until its next share, or until cores are idle if it is behind. Returns whether the writer is to stop.
+    /// Blocks the thread until its next share, or until cores are idle if it is behind. Returns whether the writer is
+    /// to stop.
     pub fn pause(&mut self) -> bool {
         self.control.pauses.fetch_add(1, Ordering::Relaxed);
         let is_behind = std::mem::take(self.is_behind.get_mut());

@@ -1,5 +1,5 @@
-//! The database's position in a group's feed. It is written after the last lines of a batch; after a crash before that, the
-//! batch is written again.
+//! The database's position in a group's feed. It is written after the last lines of a batch; after a crash before that,
+//! the batch is written again.
 
 use std::ops::Range;
 

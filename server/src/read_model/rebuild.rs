@@ -1,6 +1,6 @@
-//! Content from a group's state, for facts that the feed does not have: all orders and tickets of a ledger, or the records of the
-//! audit log. Lines that the database has are overwritten or stay, except those that a repair of the shard has lost. Buyers' lists read
-//! archived events from their files.
+//! Content from a group's state, for facts that the feed does not have: all orders and tickets of a ledger, or the
+//! records of the audit log. Lines that the database has are overwritten or stay, except those that a repair of the
+//! shard has lost. Buyers' lists read archived events from their files.
 
 use catalogue::AuditLog;
 use catalogue::archive::listed_at;
@@ -38,8 +38,8 @@ impl Rebuild {
         }
     }
 
-    /// Writes into a database whose lists include the facts up to number `listed`. Returns whether everything is written. `pause` is
-    /// called between batches; if it returns true, the rebuild is aborted.
+    /// Writes into a database whose lists include the facts up to number `listed`. Returns whether everything is
+    /// written. `pause` is called between batches; if it returns true, the rebuild is aborted.
     pub fn write(&self, store: &Store, listed: u64, mut pause: impl FnMut() -> bool) -> Result<bool, StoreError> {
         match self {
             Self::Ledger(ledger) => {
@@ -59,8 +59,8 @@ impl Rebuild {
     }
 }
 
-/// Removes the shard's orders and tickets from the lists unless its ledger has them. No fact reports that a repair has lost them.
-/// Returns as [`Rebuild::write`] does.
+/// Removes the shard's orders and tickets from the lists unless its ledger has them. No fact reports that a repair has
+/// lost them. Returns as [`Rebuild::write`] does.
 fn remove_unknown(store: &Store, ledger: &Ledger, mut pause: impl FnMut() -> bool) -> Result<bool, StoreError> {
     let lacks_order =
         |id: OrderId| id.home() == ledger.shard() && ledger.order(id).is_none() && ledger.closed_order(id).is_none();

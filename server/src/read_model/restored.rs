@@ -1,6 +1,7 @@
 //! Lines of events that have returned from the archive.
 //!
-//! A restore has no facts. A database that was built while the event was archived would never get its orders and tickets.
+//! A restore has no facts. A database that was built while the event was archived would never get its orders and
+//! tickets.
 
 use ledger::archive::MarkState;
 use ledger::snapshot::Part;
@@ -13,8 +14,8 @@ use super::{codec, keys};
 use crate::machines::Replicas;
 use crate::shared_state::SharedState;
 
-/// An event with more sold seats in a shard is read from a copy of the ledger. Reading a seat under the lock takes over ten times as
-/// long as copying it, but a copy includes the shard's other events.
+/// An event with more sold seats in a shard is read from a copy of the ledger. Reading a seat under the lock takes over
+/// ten times as long as copying it, but a copy includes the shard's other events.
 const SEATS_UNDER_LOCK_MAX: u32 = 10_000;
 
 /// It lives as long as one open database.

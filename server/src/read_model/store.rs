@@ -184,7 +184,8 @@ pub fn open(root: &Path, owner: Owner, given_up: u64) -> Result<Store, StoreErro
     Ok(store)
 }
 
-/// Whether readers or sled's own threads still have the database with this number open. Other errors show when it is opened.
+/// Whether readers or sled's own threads still have the database with this number open. Other errors show when it is
+/// opened.
 pub fn is_in_use(root: &Path, number: u64) -> bool {
     let file = fs::File::open(database_path(root, number).join(SLED_FILE));
     file.is_ok_and(|file| matches!(file.try_lock(), Err(fs::TryLockError::WouldBlock)))

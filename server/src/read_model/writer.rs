@@ -26,8 +26,8 @@ use crate::machines::Replicas;
 const DISK_FULL_RETRY_INTERVAL: Duration = Duration::from_secs(1);
 /// Longest wait for the files of a closed database. If they are still in use then, a new database is built.
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(10);
-/// Rounds for which the same group comes first. A busy group must not starve the others, and a writer that lags must not load another
-/// segment in every round.
+/// Rounds for which the same group comes first. A busy group must not starve the others, and a writer that lags must
+/// not load another segment in every round.
 const ROUNDS_PER_TURN: usize = 10;
 
 /// Which database is written, and how often.
@@ -95,7 +95,8 @@ impl Writer {
         }
     }
 
-    /// Runs until [`Control::stop`](super::pacer::Control::stop). It blocks its thread during pauses and calls of the database.
+    /// Runs until [`Control::stop`](super::pacer::Control::stop). It blocks its thread during pauses and calls of the
+    /// database.
     pub async fn run(mut self) {
         let mut flushed_at = self.pacer.now();
         for round in 1_usize.. {

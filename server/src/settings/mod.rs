@@ -104,7 +104,8 @@ impl Layers {
         Ok(settings)
     }
 
-    /// The settings before their validation. Unknown keys of the file and unknown variables are left out, and added to `unknown`.
+    /// The settings before their validation. Unknown keys of the file and unknown variables are left out, and added to
+    /// `unknown`.
     pub fn read(&self, unknown: &mut Vec<SettingsError>) -> Result<Settings, SettingsError> {
         let mut table = Table::new();
         let mut sources = BTreeMap::new();

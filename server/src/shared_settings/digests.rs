@@ -1,4 +1,5 @@
-//! Hashes of the shared settings. They leave out paths and the contents of key files, and do not depend on the order of lists.
+//! Hashes of the shared settings. They leave out paths and the contents of key files, and do not depend on the order of
+//! lists.
 
 use std::collections::BTreeSet;
 

@@ -1,7 +1,8 @@
 //! The settings that all nodes must share (ADR 0138).
 //!
-//! Every member reports its payment accounts and hashes of the other shared settings to the system group, and
-//! follows the accounts that the log has adopted. A front is not registered, so it compares its hashes with those of the core nodes.
+//! Every member reports its payment accounts and hashes of the other shared settings to the system group, and follows
+//! the accounts that the log has adopted. A front is not registered, so it compares its hashes with those of the core
+//! nodes.
 
 mod differences;
 mod digests;

@@ -25,7 +25,8 @@ const REJECTION_PAUSE: Duration = Duration::from_secs(30);
 /// Longest time until a new id or an account's first payment is reported.
 const INTERVAL: Duration = Duration::from_millis(500);
 
-/// Reads the ids of the accounts before their first use. An id stays unknown if its provider is slow or fails; the [`Reporter`] asks again.
+/// Reads the ids of the accounts before their first use. An id stays unknown if its provider is slow or fails; the
+/// [`Reporter`] asks again.
 pub(crate) async fn identify_briefly(accounts: &Accounts) {
     let asked = timeout(IDENTIFY_TIMEOUT, accounts.identify()).await;
     if let Err(reason) = asked.unwrap_or_else(|elapsed| Err(elapsed.to_string())) {

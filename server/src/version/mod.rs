@@ -1,5 +1,6 @@
-//! The cluster's version on this node: [`survey`] finds the newest version that every node supports, [`Raise`] brings old data to the
-//! oldest one that this release serves, and [`VersionRecorder`] keeps older releases from starting on this node's data. See [`catalogue::version`].
+//! The cluster's version on this node: [`survey`] finds the newest version that every node supports, [`Raise`] brings
+//! old data to the oldest one that this release serves, and [`VersionRecorder`] keeps older releases from starting on
+//! this node's data. See [`catalogue::version`].
 
 mod data_directory;
 mod raise;

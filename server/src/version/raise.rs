@@ -1,8 +1,10 @@
-//! The raise of data from before the previous release to [`PREVIOUS`], the oldest cluster version at which this release serves (ADR 0015).
+//! The raise of data from before the previous release to [`PREVIOUS`], the oldest cluster version at which this release
+//! serves (ADR 0015).
 //!
-//! The system group's leader raises the catalogue once every member runs this release, and the leader of each shard follows it. Until
-//! then a node replicates and changes members, but is not ready, refuses public requests, and runs no jobs. Members of an earlier release
-//! may still be selling, so it is also [idle](Node::set_idle): a shard whose leader runs no jobs would take orders, but no payments.
+//! The system group's leader raises the catalogue once every member runs this release, and the leader of each shard
+//! follows it. Until then a node replicates and changes members, but is not ready, refuses public requests, and runs no
+//! jobs. Members of an earlier release may still be selling, so it is also [idle](Node::set_idle): a shard whose leader
+//! runs no jobs would take orders, but no payments.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -49,8 +51,8 @@ impl Raise {
         })
     }
 
-    /// Why this node must not serve its data yet, for operators. Shards are no reason: services cannot use one that is not raised,
-    /// and one that has lost its voters must not close the others.
+    /// Why this node must not serve its data yet, for operators. Shards are no reason: services cannot use one that is
+    /// not raised, and one that has lost its voters must not close the others.
     pub(crate) fn pending(&self) -> Option<String> {
         if self.is_done.load(Ordering::Relaxed) {
             return None;

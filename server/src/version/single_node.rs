@@ -1,4 +1,5 @@
-//! The end of an upgrade of a cluster that has only one node. No other member can hold it back, and refunds wait for the newest version.
+//! The end of an upgrade of a cluster that has only one node. No other member can hold it back, and refunds wait for
+//! the newest version.
 
 use std::sync::Arc;
 

@@ -1,8 +1,9 @@
 //! P3: an acknowledged change is never lost, even if all nodes lose power at once.
 //!
-//! Paid: the order is paid with the acknowledged amount and tickets, or with others that the box office gave it. Held: the order is held or paid, or it has
-//! expired by the clock of its home shard, or its buyer cancelled it or did not pay. After a clock jump the true clock
-//! is irrelevant. A cancellation without an answer can take effect later, even after the order was read as held.
+//! Paid: the order is paid with the acknowledged amount and tickets, or with others that the box office gave it. Held:
+//! the order is held or paid, or it has expired by the clock of its home shard, or its buyer cancelled it or did not
+//! pay. After a clock jump the true clock is irrelevant. A cancellation without an answer can take effect later, even
+//! after the order was read as held.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +14,8 @@ use ledger::orders::ClosedOrder;
 use super::Evidence;
 use crate::history::SuccessKind;
 
-/// Whether an order ended because its last permitted payment attempt was declined, or cancelled before its buyer had confirmed it.
+/// Whether an order ended because its last permitted payment attempt was declined, or cancelled before its buyer had
+/// confirmed it.
 pub fn has_no_attempt_left(closed: &ClosedOrder) -> bool {
     match closed.why {
         CloseReason::Declined => true,
@@ -135,7 +137,8 @@ mod tests {
         assert_eq!(check(&evidence).len(), 0, "it ended in time");
     }
 
-    /// A buyer gave up confirming three payments, one after the other. The third one ended the order before its deadline.
+    /// A buyer gave up confirming three payments, one after the other. The third one ended the order before its
+    /// deadline.
     #[test]
     fn only_the_last_payment_that_is_not_confirmed_ends_a_hold() {
         let closed = |why, attempts| ClosedOrder {
@@ -154,8 +157,8 @@ mod tests {
         assert!(!ends(CloseReason::Expired, last));
     }
 
-    /// A buyer cancelled an order and got no answer. Afterwards a linearizable read still showed it as held, and then the
-    /// cancellation was applied.
+    /// A buyer cancelled an order and got no answer. Afterwards a linearizable read still showed it as held, and then
+    /// the cancellation was applied.
     #[test]
     fn a_hold_can_be_lost_to_a_cancellation_without_an_answer_but_not_to_a_refused_or_foreign_one() {
         let id = catalogue::text::id(OrderId::new(ShardId(1), 7).0);

@@ -1,6 +1,8 @@
-//! P7: one admission from a waiting room buys no more seats than one person may have, also if its orders change their buyer.
+//! P7: one admission from a waiting room buys no more seats than one person may have, also if its orders change their
+//! buyer.
 //!
-//! The admission of an order follows from the commands, and its seats from its tickets and holds. The box office may sell more.
+//! The admission of an order follows from the commands, and its seats from its tickets and holds. The box office may
+//! sell more.
 //!
 //! Mechanism: an order with another buyer names the owner of its pass.
 

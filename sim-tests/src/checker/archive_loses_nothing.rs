@@ -1,7 +1,8 @@
-//! An event does not change from its seal until it is dropped, and it returns as it left. While it is in the archive, no report
-//! about one of its orders begins a refund (P4).
+//! An event does not change from its seal until it is dropped, and it returns as it left. While it is in the archive,
+//! no report about one of its orders begins a refund (P4).
 //!
-//! The replay describes the event through the queries that services use, and not through the slice that the archive stores.
+//! The replay describes the event through the queries that services use, and not through the slice that the archive
+//! stores.
 //!
 //! Mechanism: `ledger/src/archive/` (ADR 0094).
 

@@ -1,5 +1,5 @@
-//! P4: for each order, money is captured at most once and refunded at most as often as it was captured, however
-//! often the provider was called. An attempt asks for one payment only: a second one is wrong even if the ledger returns it.
+//! P4: for each order, money is captured at most once and refunded at most as often as it was captured, however often
+//! the provider was called. An attempt asks for one payment only: a second one is wrong even if the ledger returns it.
 //!
 //! Mechanism: one idempotency key per step and attempt.
 

@@ -1,6 +1,7 @@
-//! The number of seats is constant at every log index: available, held, pinned, sold and blocked seats add up to
-//! the section's capacity, the ledger's counts equal a count seat by seat, and every sold seat has a ticket. Tickets that are sold on are
-//! valid as well, so there are never more valid tickets than seats. `areas_are_kept` checks the capacities of areas.
+//! The number of seats is constant at every log index: available, held, pinned, sold and blocked seats add up to the
+//! section's capacity, the ledger's counts equal a count seat by seat, and every sold seat has a ticket. Tickets that
+//! are sold on are valid as well, so there are never more valid tickets than seats. `areas_are_kept` checks the
+//! capacities of areas.
 //!
 //! Mechanism: the counts change with the seats.
 

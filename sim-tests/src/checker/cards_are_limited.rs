@@ -1,5 +1,5 @@
-//! P7: over all nights of a tour, a card pays for no more seats than two people may have. Events without a tour are left out, because
-//! this account does not follow the refunds of single tickets.
+//! P7: over all nights of a tour, a card pays for no more seats than two people may have. Events without a tour are
+//! left out, because this account does not follow the refunds of single tickets.
 //!
 //! Mechanism: the nights share the card's home shard.
 

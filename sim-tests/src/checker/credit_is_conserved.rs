@@ -1,5 +1,6 @@
-//! Credit is spent once: in a settled cluster, each account has what its orders were granted, less what they have spent. No order is
-//! granted more than was paid for it with credit and with money that the organizer keeps, unless that money has left the provider later.
+//! Credit is spent once: in a settled cluster, each account has what its orders were granted, less what they have
+//! spent. No order is granted more than was paid for it with credit and with money that the organizer keeps, unless
+//! that money has left the provider later.
 
 use std::collections::BTreeMap;
 

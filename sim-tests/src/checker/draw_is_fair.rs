@@ -1,7 +1,7 @@
-//! P6: the draw follows from its published inputs, which nobody could choose. This file computes the roster's Merkle root,
-//! the seed and the permutation independently of `ledger/src/queue/draw.rs`, from their description. The roster that was
-//! published when the sale opened is the one that was drawn, the value is that of a later round, and every position is
-//! assigned once.
+//! P6: the draw follows from its published inputs, which nobody could choose. This file computes the roster's Merkle
+//! root, the seed and the permutation independently of `ledger/src/queue/draw.rs`, from their description. The roster
+//! that was published when the sale opened is the one that was drawn, the value is that of a later round, and every
+//! position is assigned once.
 //!
 //! A large group keeps only its drawn share in the ordinary order (`docs/internals/draw-algorithm.md`).
 
@@ -19,8 +19,8 @@ use crate::client::Reply;
 
 type Hash = [u8; 32];
 
-/// Times of the test beacon: a value each second, the first one at the Unix epoch, and a second between the closing of a
-/// roster and its value.
+/// Times of the test beacon: a value each second, the first one at the Unix epoch, and a second between the closing of
+/// a roster and its value.
 const TEST_PERIOD_MS: u64 = 1_000;
 const TEST_DELAY_MS: u64 = 1_000;
 

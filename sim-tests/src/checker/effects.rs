@@ -1,4 +1,5 @@
-//! The effects of a replayed command. A deferred command appears where it was decided, so checkers need no case for transactions.
+//! The effects of a replayed command. A deferred command appears where it was decided, so checkers need no case for
+//! transactions.
 
 use ledger::messages::Message;
 use ledger::{Acceptance, Change, Command, Ledger, Outcome, Rejection, Stamp};
@@ -33,8 +34,8 @@ pub(super) fn of(ledger: &mut Ledger, command: Command, outcome: Outcome) -> App
     }
 }
 
-/// The effects of each message of a delivery about transactions, found on a copy of the ledger before it. `after` sees the state after
-/// each. `None` for other commands.
+/// The effects of each message of a delivery about transactions, found on a copy of the ledger before it. `after` sees
+/// the state after each. `None` for other commands.
 pub(super) fn by_message(
     before: &Ledger,
     stamp: Stamp,

@@ -75,8 +75,8 @@ pub fn opening(order: OrderRef, phase: u8, count: u16) -> AppliedCommand {
 
 pub const PHASE: EventId = EventId(2);
 
-/// A history with these commands at `ms`. Event 1 has 8 places, and [`PHASE`] sells a quarter from 2 s to 3 s. It is a ballot with
-/// one winner that closes at 1 s.
+/// A history with these commands at `ms`. Event 1 has 8 places, and [`PHASE`] sells a quarter from 2 s to 3 s. It is a
+/// ballot with one winner that closes at 1 s.
 pub fn tour_with(ms: u64, commands: Vec<AppliedCommand>) -> RunRecord {
     let section = examples::section(ShardId(1), Layout::Standing { capacity: 8 }, Money(100));
     let (mut night, mut phase) = (

@@ -1,5 +1,5 @@
-//! P2, P13: an exchange has both of its sides or neither. In a settled cluster, the money that has left old orders is what has paid
-//! for new ones. `postings_balance` ties each side to its tickets.
+//! P2, P13: an exchange has both of its sides or neither. In a settled cluster, the money that has left old orders is
+//! what has paid for new ones. `postings_balance` ties each side to its tickets.
 //!
 //! Mechanism: an exchange is one transaction (ADR 0111).
 

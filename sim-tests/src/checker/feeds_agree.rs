@@ -1,7 +1,8 @@
 //! P12: every replica's feed equals, fact for fact, what the replay of the committed log yields.
 //!
-//! A replica never lacks the facts of an entry that it has applied itself, not even right after a power failure. It fetches the others.
-//! So a feed begins later only behind a fact that no member has applied: all that did were replaced.
+//! A replica never lacks the facts of an entry that it has applied itself, not even right after a power failure. It
+//! fetches the others. So a feed begins later only behind a fact that no member has applied: all that did were
+//! replaced.
 //!
 //! Mechanism: segments are synced before a snapshot, and gaps are fetched (ADR 0091).
 

@@ -195,8 +195,8 @@ impl Account {
         known.is_some_and(|(_, seats, _)| seats.count() > freed.seats.count())
     }
 
-    /// Some seats of a leg are free again: tickets that were returned, or seats of a hold that its buyer wants in another order.
-    /// The leg keeps the others.
+    /// Some seats of a leg are free again: tickets that were returned, or seats of a hold that its buyer wants in
+    /// another order. The leg keeps the others.
     fn part(&mut self, entry: &Entry, freed: &SeatChange, status: SeatStatus) {
         let key = (entry.shard, freed.leg);
         let known = self.legs.get(&key).copied();

@@ -2,8 +2,8 @@
 //!
 //! The checks compare the clients' view of the list with the effects of the log:
 //!
-//! - A buyer who waits for a long time causes the event's sections to be reserved. The rule reaches the shard asynchronously, so a
-//!   short wait proves nothing.
+//! - A buyer who waits for a long time causes the event's sections to be reserved. The rule reaches the shard
+//!   asynchronously, so a short wait proves nothing.
 //! - In a reserved section, only offers get seats, whatever their commands have asked for.
 //! - No buyer gets an offer before one who joined earlier, wants the same and still waits.
 
@@ -20,7 +20,8 @@ use super::RunRecord;
 use crate::client::Reply;
 use crate::history::Op;
 
-/// A long wait: so many answers that show the buyer waiting, over at least this time. The leader processes each list once a second.
+/// A long wait: so many answers that show the buyer waiting, over at least this time. The leader processes each list
+/// once a second.
 const LONG_WAIT: (usize, Duration) = (12, Duration::from_secs(12));
 
 pub(super) fn check(record: &RunRecord) -> Vec<String> {
@@ -174,7 +175,8 @@ fn overtaken(record: &RunRecord, event: EventId, line: &Line<'_>) -> Vec<String>
         Command::OpenOrder(open) if open.event == event && open.office.is_some() => Some(open.order),
         _ => None,
     };
-    // An old and a new leader can offer one seat to two buyers. The ledger refuses the second order, whichever buyer is ahead.
+    // An old and a new leader can offer one seat to two buyers. The ledger refuses the second order, whichever buyer is
+    // ahead.
     let mut commands = record.entries.iter().flat_map(|entry| &entry.commands);
     if commands.any(|applied| applied.outcome.is_err() && offer_in(&applied.command).is_some()) {
         return Vec::new();

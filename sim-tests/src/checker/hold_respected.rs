@@ -268,8 +268,8 @@ fn ended(entry: &Entry, clock: &Clock, hold: &EndedHold, freed: &FreedLegs) -> O
         .then(|| format!("{order} ended {late} ms late; for {gap_ms} ms no entry was committed"))
 }
 
-/// No leg releases seats that a buyer was told to have, unless its home shard ended the order. Other shards wait for that
-/// long after the deadline.
+/// No leg releases seats that a buyer was told to have, unless its home shard ended the order. Other shards wait for
+/// that long after the deadline.
 fn legs(
     record: &RunRecord,
     deadlines: &BTreeMap<OrderId, Timestamp>,

@@ -1,4 +1,5 @@
-//! The numbers of invoices and of their corrections have neither gaps nor repetitions, in each series of an event and a home shard.
+//! The numbers of invoices and of their corrections have neither gaps nor repetitions, in each series of an event and a
+//! home shard.
 //!
 //! Mechanism: invoices are numbered when orders are paid (ADR 0055).
 

@@ -112,7 +112,8 @@ pub struct Evidence {
     pub taken_at_office: BTreeMap<OrderId, u64>,
     /// What banks have taken back of transfers that a till has booked, by order.
     pub reversed_transfers: BTreeMap<OrderId, u64>,
-    /// What the new orders of exchanges have recorded of losses at the provider. `exchanges_balance` ties it to the old orders.
+    /// What the new orders of exchanges have recorded of losses at the provider. `exchanges_balance` ties it to the old
+    /// orders.
     pub carried_losses: BTreeMap<String, CarriedLoss>,
     pub credit: Credits,
     /// The sums of the postings of each order that was paid.
@@ -182,7 +183,8 @@ impl Evidence {
         }
     }
 
-    /// Adds the present places of a shard's areas to the capacity. They depend on each other, which `areas_are_kept` checks.
+    /// Adds the present places of a shard's areas to the capacity. They depend on each other, which `areas_are_kept`
+    /// checks.
     pub fn add_areas(&mut self, ledger: &Ledger, is_counted: impl Fn(EventId) -> bool) {
         for plan in ledger.events().map(|it| &it.plan).filter(|it| is_counted(it.event)) {
             let sections = ledger.seats().sections(plan.event);
@@ -217,7 +219,8 @@ impl Evidence {
             .map_or(0, |shard| shard.now_ms)
     }
 
-    /// Orders for which a refund was requested here or made at the provider, whose debit has bounced, or whose event was cancelled.
+    /// Orders for which a refund was requested here or made at the provider, whose debit has bounced, or whose event
+    /// was cancelled.
     fn refunds(&self) -> impl Iterator<Item = &str> {
         let asked = |success: &&Success| {
             success.kind == SuccessKind::RefundRequested

@@ -1,7 +1,8 @@
 //! P4: a charged order has its seats, or its money is returned automatically; no money stays reserved.
 //!
-//! P15: a refund in the provider's dashboard is deducted from what Usher refunds or owes afterwards. The buyer can have that money on top only
-//! if Usher could not know of it: it came after the read before Usher's last refund, or after a payout by hand or a grant of credit.
+//! P15: a refund in the provider's dashboard is deducted from what Usher refunds or owes afterwards. The buyer can have
+//! that money on top only if Usher could not know of it: it came after the read before Usher's last refund, or after a
+//! payout by hand or a grant of credit.
 //!
 //! Refunds at Adyen are always exempt, because its payments cannot be read. Mechanism: pending calls are in the ledger
 //! (`app/payments/src/worker.rs`), and a payment is read before every refund (`app/services/sale/src/outflows/`).
@@ -77,8 +78,8 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
     wrong
 }
 
-/// How much of the money that is kept or was returned in another way can also have been refunded in the dashboard. That is nothing while
-/// the order has a debt, which such a refund would have paid.
+/// How much of the money that is kept or was returned in another way can also have been refunded in the dashboard. That
+/// is nothing while the order has a debt, which such a refund would have paid.
 fn paid_twice(evidence: &Evidence, order: OrderId) -> u64 {
     let payments = evidence.payments_of(order);
     let payments = payments.filter(|_| !evidence.with_online_debts.contains(&order));

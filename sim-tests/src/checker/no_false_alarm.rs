@@ -1,5 +1,5 @@
-//! P14: a check quarantines no replica whose state is right, whatever the faults, upgrades, roles and snapshots. No state is
-//! corrupted before this is judged.
+//! P14: a check quarantines no replica whose state is right, whatever the faults, upgrades, roles and snapshots. No
+//! state is corrupted before this is judged.
 //!
 //! Mechanism: only digests of one checkpoint and one release are compared.
 

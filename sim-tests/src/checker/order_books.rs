@@ -1,7 +1,7 @@
 //! The postings and documents of paid orders along the log, as input for the checkers of P13.
 //!
-//! The replay reads an order after each command that names or changes it. It reads all orders after a snapshot, when the cluster
-//! version is raised, and at the end.
+//! The replay reads an order after each command that names or changes it. It reads all orders after a snapshot, when
+//! the cluster version is raised, and at the end.
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,6 @@
-//! P12: a page of the feed has exactly the facts that the log has between the cursors of its request and its answer, those of each
-//! shard in their order. So a consumer misses and repeats none, at whichever nodes it asks. A cursor that a node has issued is valid at all.
+//! P12: a page of the feed has exactly the facts that the log has between the cursors of its request and its answer,
+//! those of each shard in their order. So a consumer misses and repeats none, at whichever nodes it asks. A cursor that
+//! a node has issued is valid at all.
 //!
 //! Mechanism: facts are numbered by the log.
 
@@ -30,7 +31,8 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
     record.ops.iter().filter_map(judge).collect()
 }
 
-/// The facts between two cursors, by group and number, with their types. `event` is an id as text; empty `types` means all.
+/// The facts between two cursors, by group and number, with their types. `event` is an id as text; empty `types` means
+/// all.
 pub(super) fn facts_between<'a>(
     record: &'a RunRecord,
     [from, to]: [&Cursor; 2],

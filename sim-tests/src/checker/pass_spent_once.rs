@@ -1,5 +1,5 @@
-//! P7: a pass admits one session. A buyer of an event with a waiting room, or in a phase, reserves with their own position,
-//! after it was admitted, before the pass expired, and never with a second pass. Extras need none.
+//! P7: a pass admits one session. A buyer of an event with a waiting room, or in a phase, reserves with their own
+//! position, after it was admitted, before the pass expired, and never with a second pass. Extras need none.
 //!
 //! Mechanism: the home shard records passes in its log.
 

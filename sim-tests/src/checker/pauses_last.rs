@@ -1,5 +1,5 @@
-//! P7: a person who has to pause because of unpaid orders gets no order before the pause has ended, whoever leads the shard, and
-//! at no night of the same tour.
+//! P7: a person who has to pause because of unpaid orders gets no order before the pause has ended, whoever leads the
+//! shard, and at no night of the same tour.
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,5 @@
-//! P4: a payment attempt reaches one account only, also if its outcome there is unknown and another account takes over. Its capture,
-//! its cancellation and its refunds go to that account.
+//! P4: a payment attempt reaches one account only, also if its outcome there is unknown and another account takes over.
+//! Its capture, its cancellation and its refunds go to that account.
 //!
 //! It uses the providers' records of the calls that have arrived.
 //!

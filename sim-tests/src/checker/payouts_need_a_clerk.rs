@@ -1,5 +1,5 @@
-//! P13: owed is not paid. Money leaves a till only with a command of that till's clerk. A bank can take a transfer back. While an
-//! order is suspended, no clerk pays out money for it, and it grants no credit.
+//! P13: owed is not paid. Money leaves a till only with a command of that till's clerk. A bank can take a transfer
+//! back. While an order is suspended, no clerk pays out money for it, and it grants no credit.
 //!
 //! Mechanism: a refund of a till's money is a debt until its payout.
 

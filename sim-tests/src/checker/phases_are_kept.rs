@@ -2,7 +2,8 @@
 //!
 //! - The pass of a phase opens an order only while that phase runs.
 //! - While a night sells in phases, only the box office and holders of promo codes order without such a pass.
-//! - No hold or sale of a phase takes a section above the ceiling. A ticket that is listed for resale counts, and can be bought.
+//! - No hold or sale of a phase takes a section above the ceiling. A ticket that is listed for resale counts, and can
+//!   be bought.
 //! - A ballot takes no joins after its closing, and admits only its winners, from its opening on.
 //! - A single code admits one person.
 //!
@@ -182,8 +183,8 @@ impl<'a> Shard<'a> {
         Some(i64::from(capacity * u32::from(percent) / 100))
     }
 
-    /// A buyer may replace their seats in a section that is above the ceiling, and may hold listed tickets, so only an increase of
-    /// the places in use counts.
+    /// A buyer may replace their seats in a section that is above the ceiling, and may hold listed tickets, so only an
+    /// increase of the places in use counts.
     fn count_seats(&mut self, applied: &AppliedCommand, orders: &BTreeMap<OrderId, &OpenOrder>) -> Vec<String> {
         // The places in use before the command, and the highest ceiling among the new holds.
         let mut sections: BTreeMap<SectionKey, (i64, Option<u8>)> = BTreeMap::new();
@@ -214,8 +215,8 @@ impl<'a> Shard<'a> {
         exceeded.collect()
     }
 
-    /// Counts the valid tickets that were sold with the pass of a phase. They stay within the highest ceiling that has opened, apart
-    /// from resale tickets of other sales.
+    /// Counts the valid tickets that were sold with the pass of a phase. They stay within the highest ceiling that has
+    /// opened, apart from resale tickets of other sales.
     fn count_tickets(
         &mut self,
         applied: &AppliedCommand,

@@ -1,8 +1,9 @@
-//! P13: every movement of money is posted once. At every log index, the postings of an order leave on the account `sales` what its
-//! valid tickets have cost, and no more is paid to the customer than was due.
+//! P13: every movement of money is posted once. At every log index, the postings of an order leave on the account
+//! `sales` what its valid tickets have cost, and no more is paid to the customer than was due.
 //!
-//! The expected sums follow from the prices of the seats and from the commands, not from the ledger's payments. They are exact for an
-//! order without credit, disputes, and refunds that leave the tickets valid. Each of those widens the range by its amount.
+//! The expected sums follow from the prices of the seats and from the commands, not from the ledger's payments. They
+//! are exact for an order without credit, disputes, and refunds that leave the tickets valid. Each of those widens the
+//! range by its amount.
 //!
 //! Mechanism: postings are derived in one place, `ledger/src/journal/`.
 

@@ -1,5 +1,5 @@
-//! P13: in a settled cluster, the account `provider` of every paid order has what the provider's own books have, and no refund is
-//! pending.
+//! P13: in a settled cluster, the account `provider` of every paid order has what the provider's own books have, and no
+//! refund is pending.
 //!
 //! That includes refunds in the dashboard, failed refunds, chargebacks and bounced debits. Mechanism: refunds are
 //! stored by the provider's ids (ADR 0152).

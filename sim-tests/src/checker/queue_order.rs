@@ -1,7 +1,7 @@
-//! P6: one queue position per person, and a position never gets worse. Everyone is in the roster once. The
-//! reported position is the drawn one (after the draw: the order of arrival) and does not change. No one is told
-//! to be admitted before the admission cursor has passed them. The cursor never goes back and respects the rate.
-//! Only verified positions count towards it. An address has one of those, which is late exactly if the cursor had passed it.
+//! P6: one queue position per person, and a position never gets worse. Everyone is in the roster once. The reported
+//! position is the drawn one (after the draw: the order of arrival) and does not change. No one is told to be admitted
+//! before the admission cursor has passed them. The cursor never goes back and respects the rate. Only verified
+//! positions count towards it. An address has one of those, which is late exactly if the cursor had passed it.
 //!
 //! Mechanism: the cursor is in the ledger.
 

@@ -1,7 +1,7 @@
 //! Nothing is sold, and no job proposes anything, below the cluster version of the previous release.
 //!
-//! The log of every group begins at version 1. Until its raise, it may contain only the commands that form the cluster. The other
-//! checkers rely on this: they know only the rules from that version on.
+//! The log of every group begins at version 1. Until its raise, it may contain only the commands that form the cluster.
+//! The other checkers rely on this: they know only the rules from that version on.
 //!
 //! Mechanism: nodes serve and start their jobs only after the raise (`server/src/version/raise.rs`).
 

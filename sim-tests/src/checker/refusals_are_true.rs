@@ -1,8 +1,8 @@
-//! P4: a payment is recorded as declined only if the provider has declined or cancelled it. A buyer whose card is valid gets the
-//! seats.
+//! P4: a payment is recorded as declined only if the provider has declined or cancelled it. A buyer whose card is valid
+//! gets the seats.
 //!
-//! A refusal can be revised and a payment can be cancelled later, so the provider's records of the whole run are counted,
-//! and not its final state. A payment without a method is refused without the provider.
+//! A refusal can be revised and a payment can be cancelled later, so the provider's records of the whole run are
+//! counted, and not its final state. A payment without a method is refused without the provider.
 //!
 //! Mechanism: the payment worker looks up unknown outcomes.
 

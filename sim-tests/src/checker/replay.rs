@@ -85,7 +85,8 @@ pub fn shard_facts(entries: &[Entry]) -> BTreeMap<ShardId, Vec<FeedLine>> {
     feeds
 }
 
-/// The feed that follows from the log of the system group. It ends at an entry that cannot be replayed, which no replica's feed does.
+/// The feed that follows from the log of the system group. It ends at an entry that cannot be replayed, which no
+/// replica's feed does.
 pub fn system_facts(log: &GroupLog) -> Vec<FeedLine> {
     let (mut system, mut feed) = (SystemMachine::default(), Vec::new());
     for (index, logged) in log {
@@ -109,7 +110,8 @@ pub fn system_facts(log: &GroupLog) -> Vec<FeedLine> {
     feed
 }
 
-/// The commands in the log of the system group, with the indexes of their entries. [`system_facts`] reveals unreadable ones.
+/// The commands in the log of the system group, with the indexes of their entries. [`system_facts`] reveals unreadable
+/// ones.
 pub fn system_commands(log: &GroupLog) -> Vec<(u64, SystemCommand)> {
     let mut commands = Vec::new();
     for (index, logged) in log {

@@ -90,7 +90,8 @@ impl RunRecord {
         applied.map(|entry| entry.clock.0).max().unwrap_or_default()
     }
 
-    /// Orders that were opened again after their shard had forgotten them: a clock that jumps ahead can make an hour of a second.
+    /// Orders that were opened again after their shard had forgotten them: a clock that jumps ahead can make an hour of
+    /// a second.
     pub fn opened_again(&self) -> BTreeSet<OrderId> {
         let mut opened = BTreeSet::new();
         let orders = self.changes().filter_map(|(_, change)| match change {
@@ -142,7 +143,8 @@ impl RunRecord {
         })
     }
 
-    /// The changes of the states of orders, with their entries. Reports about an order's money and corrections are left out.
+    /// The changes of the states of orders, with their entries. Reports about an order's money and corrections are left
+    /// out.
     pub fn order_changes(&self) -> impl Iterator<Item = (&Entry, OrderId, &Change)> {
         self.changes().filter_map(|(entry, change)| match change {
             Change::OrderBooked(_)
@@ -215,7 +217,8 @@ impl AppliedCommand {
         }
     }
 
-    /// The event whose rules the command sets, the shard that keeps its waiting room, and the people that it admits per minute.
+    /// The event whose rules the command sets, the shard that keeps its waiting room, and the people that it admits per
+    /// minute.
     pub fn admission_rate(&self) -> Option<(EventId, ShardId, u64)> {
         let (event, rules) = self.rules()?;
         let queue = rules.queue.as_ref();
@@ -294,7 +297,8 @@ pub struct RoomView {
     pub roster: Vec<BuyerId>,
     /// Indexes of the verified entries, up to the last entry that was ever unverified.
     pub verified: Vec<u64>,
-    /// By the index of an entry under an alias: the person who was verified there, because their first entry had lapsed.
+    /// By the index of an entry under an alias: the person who was verified there, because their first entry had
+    /// lapsed.
     pub moved: BTreeMap<u64, BuyerId>,
     pub pseudonym_key: [u8; 32],
     /// `None` for an event of an earlier cluster version.
@@ -329,8 +333,8 @@ pub struct DrawnView {
 }
 
 impl RoomView {
-    /// The position of an index: drawn, or by arrival for those who came after the roster was closed. They know it before the
-    /// draw.
+    /// The position of an index: drawn, or by arrival for those who came after the roster was closed. They know it
+    /// before the draw.
     pub fn position(&self, index: u64) -> Option<u64> {
         let drawn = self.drawn.as_ref();
         let people = drawn.map(|drawn| drawn.people);

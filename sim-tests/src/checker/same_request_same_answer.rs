@@ -1,7 +1,7 @@
-//! P8: a repeated request gets the same answer. One idempotency key is one order with the same seats, and an
-//! order has the same tickets, however often and through whichever node they are requested. A reservation that was
-//! refused because its seats were taken stays refused for ten minutes of the ledger's time, although they may be free by
-//! the time it is repeated.
+//! P8: a repeated request gets the same answer. One idempotency key is one order with the same seats, and an order has
+//! the same tickets, however often and through whichever node they are requested. A reservation that was refused
+//! because its seats were taken stays refused for ten minutes of the ledger's time, although they may be free by the
+//! time it is repeated.
 //!
 //! Mechanism: ids are derived from keys, and outcomes are stored (ADR 0008).
 

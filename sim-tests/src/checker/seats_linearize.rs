@@ -193,7 +193,8 @@ fn operations_by_seat(record: &RunRecord) -> BTreeMap<String, Vec<Operation>> {
             seats.entry(seat.clone()).or_default().push(refunded);
         }
     }
-    // If people return the whole payment of an order at the provider, or if it bounces, its seats are freed at some time.
+    // If people return the whole payment of an order at the provider, or if it bounces, its seats are freed at some
+    // time.
     for id in &record.undone_at_provider {
         let pays = |op: &&Op| op.path.ends_with("/pay") && order_in(&op.path) == Some(*id);
         let paid = record.ops.iter().filter(pays).map(|op| op.invoked).min();

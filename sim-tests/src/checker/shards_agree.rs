@@ -1,5 +1,5 @@
-//! P2, P7: all claims of a buyer or a card get the same home. At the end no transaction is open, orders and seats name each other, and
-//! each limit's keeper knows what the other shards count ([`ledger::agreement`]).
+//! P2, P7: all claims of a buyer or a card get the same home. At the end no transaction is open, orders and seats name
+//! each other, and each limit's keeper knows what the other shards count ([`ledger::agreement`]).
 //!
 //! Mechanism: commands across shards use two-phase commit (ADR 0105). The first claim at the registrar is final, and
 //! shards report every change of a count.

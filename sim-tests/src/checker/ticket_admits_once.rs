@@ -1,6 +1,6 @@
-//! P11: a ticket admits once. In the log, no ticket comes in that is inside, and no scan counts twice. In the answers, of several people
-//! with one code only one was admitted, unless somebody has left or a scan was undone. A scan that a door has sent away uses no ticket.
-//! A ticket with days admits once on each of them.
+//! P11: a ticket admits once. In the log, no ticket comes in that is inside, and no scan counts twice. In the answers,
+//! of several people with one code only one was admitted, unless somebody has left or a scan was undone. A scan that a
+//! door has sent away uses no ticket. A ticket with days admits once on each of them.
 //!
 //! Mechanism: the first scan in the log admits (ADR 0043).
 
@@ -107,7 +107,8 @@ fn admitted_twice(record: &RunRecord) -> Vec<String> {
         if text("kind") != "entry" {
             may_come_again.insert(text("code"));
         }
-        // A door without a connection reports an entry on any day, which leaves the ticket's own days. The log is checked for each day.
+        // A door without a connection reports an entry on any day, which leaves the ticket's own days. The log is
+        // checked for each day.
         let is_reported = scan["offline"] == true && days.contains_key(text("code"));
         if let Reply::Answered(200, answer) = &op.reply
             && answer["results"][0]["result"] == "admitted"

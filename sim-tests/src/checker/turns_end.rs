@@ -1,5 +1,5 @@
-//! P7: a turn that has ended begins again only when nobody waits. The API server reads the waiting room once for a pass, so
-//! there must have been such a moment between the buyer's admission and the order.
+//! P7: a turn that has ended begins again only when nobody waits. The API server reads the waiting room once for a
+//! pass, so there must have been such a moment between the buyer's admission and the order.
 //!
 //! Mechanism: the home shard records the end of a turn.
 
@@ -101,8 +101,8 @@ mod tests {
 
     const EVENT: EventId = EventId(1);
 
-    /// Two people have joined, and the second one of the draw is admitted at 5 s. The first one opens an order with a pass
-    /// that says that nobody waits.
+    /// Two people have joined, and the second one of the draw is admitted at 5 s. The first one opens an order with a
+    /// pass that says that nobody waits.
     fn opened_at(ms: u64) -> usize {
         let of = order(1, 1);
         let joined = Change::QueueJoined {

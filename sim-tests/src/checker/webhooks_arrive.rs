@@ -1,5 +1,5 @@
-//! P12: every fact that matches a subscription reaches its receiver at least once, whether nodes or the receiver fail. Only a notice
-//! that facts are no longer kept takes their place.
+//! P12: every fact that matches a subscription reaches its receiver at least once, whether nodes or the receiver fail.
+//! Only a notice that facts are no longer kept takes their place.
 //!
 //! Mechanism: the cursor is in the catalogue, and moves after the delivery.
 

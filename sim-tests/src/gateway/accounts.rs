@@ -1,5 +1,5 @@
-//! The accounts of a run: the default one at the simulated provider, and in some runs a second one there or at Adyen (ADR 0138).
-//! Each of the two takes over from the other.
+//! The accounts of a run: the default one at the simulated provider, and in some runs a second one there or at Adyen
+//! (ADR 0138). Each of the two takes over from the other.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};

@@ -28,7 +28,8 @@ pub struct SimGateway {
 }
 
 impl SimGateway {
-    /// Answers a question after a delay, in which the payments can change again. `look` runs only if the provider is reachable.
+    /// Answers a question after a delay, in which the payments can change again. `look` runs only if the provider is
+    /// reachable.
     fn ask<'a, T: Send + 'a>(
         &'a self,
         look: impl FnOnce() -> Result<T, String> + Send + 'a,

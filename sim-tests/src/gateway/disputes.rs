@@ -1,7 +1,7 @@
 //! Banks that take money back after a sale: chargebacks, some of which the organizer wins, and debits that bounce.
 //!
-//! A payment has at most one dispute. The provider refuses refunds of money that the bank has. In runs with disputes it also
-//! refuses some other refunds for good.
+//! A payment has at most one dispute. The provider refuses refunds of money that the bank has. In runs with disputes it
+//! also refuses some other refunds for good.
 
 use std::sync::Arc;
 
@@ -21,7 +21,8 @@ const WON_PERCENT: u64 = 50;
 /// Percentage of the disputes that were won whose money the bank takes again.
 const LOST_AGAIN_PERCENT: u64 = 30;
 
-/// The reason that marks a chargeback of the model as a bounce. Unlike the sandbox, this provider still shows the payment as captured.
+/// The reason that marks a chargeback of the model as a bounce. Unlike the sandbox, this provider still shows the
+/// payment as captured.
 const BOUNCE: &str = "bounce";
 
 /// The bank's decision about a chargeback.
@@ -130,7 +131,8 @@ impl Provider {
         entry.dispute().map(|dispute| dispute.status)
     }
 
-    /// Carries out an action, and reports the dispute's state, also if half of one minor unit was won and nothing has changed.
+    /// Carries out an action, and reports the dispute's state, also if half of one minor unit was won and nothing has
+    /// changed.
     fn act_as_bank(&self, entry: &mut Entry, action: &BankAction) {
         entry.payment.apply(action);
         let (payment, dispute) = (&entry.payment, entry.dispute());

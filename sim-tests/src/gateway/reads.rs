@@ -1,4 +1,5 @@
-//! The reads of a payment, from which the simulator tells whether Usher could know of a refund in the dashboard when it sent its own.
+//! The reads of a payment, from which the simulator tells whether Usher could know of a refund in the dashboard when it
+//! sent its own.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -9,8 +10,8 @@ use tokio::time::Instant;
 use super::record::ByPeople;
 use super::refunds::DASHBOARD_KEY;
 
-/// A node also reads a payment for webhooks. Of its reads that are this close to its latest one, the oldest counts as that of a call's
-/// check.
+/// A node also reads a payment for webhooks. Of its reads that are this close to its latest one, the oldest counts as
+/// that of a call's check.
 const CHECK_WITHIN: Duration = Duration::from_secs(10);
 
 struct Read {
@@ -36,7 +37,8 @@ impl Reads {
         });
     }
 
-    /// Notes a call whose amount has to allow for earlier refunds in the dashboard, even if it does not reach the provider.
+    /// Notes a call whose amount has to allow for earlier refunds in the dashboard, even if it does not reach the
+    /// provider.
     pub(super) fn add_call(&mut self, node: usize, key: &str) {
         let own = || self.reads.iter().filter(|it| it.node == node);
         let latest = own().next_back();

@@ -1,7 +1,7 @@
 //! The checkers' record of a payment.
 //!
-//! It has its own arithmetic, and the simulator counts the movements of money that it observes. The checkers therefore rely
-//! neither on Usher's books nor on the model's rule that money moves once.
+//! It has its own arithmetic, and the simulator counts the movements of money that it observes. The checkers therefore
+//! rely neither on Usher's books nor on the model's rule that money moves once.
 
 use ledger::payments::DisputeStatus;
 use payments::ProviderState;

@@ -1,5 +1,5 @@
-//! Refunds that do not simply succeed: the provider refuses them or leaves them pending, or the buyer's bank sends them back. Also
-//! refunds that the organizer makes in the provider's dashboard.
+//! Refunds that do not simply succeed: the provider refuses them or leaves them pending, or the buyer's bank sends them
+//! back. Also refunds that the organizer makes in the provider's dashboard.
 
 use std::sync::Arc;
 
@@ -15,7 +15,8 @@ const WHOLE_PERCENT: u64 = 40;
 const REFUSED_PERCENT: u64 = 35;
 /// Percentage of pending refunds that fail.
 const FAILED_PERCENT: u64 = 30;
-/// Refunds of one payment that are sent back. With more, its refunds would exceed a small [`crate::scenario::Scenario::command_bytes_max`].
+/// Refunds of one payment that are sent back. With more, its refunds would exceed a small
+/// [`crate::scenario::Scenario::command_bytes_max`].
 const SENT_BACK_MAX: usize = 2;
 /// Stands for the idempotency key of a refund in the dashboard. A payment has at most one.
 pub(super) const DASHBOARD_KEY: &str = "a person";
@@ -81,7 +82,8 @@ impl Provider {
         }
     }
 
-    /// The buyer's bank sends a refund back. Returns false after the end of the faults, for a debit that has bounced, and at the limit.
+    /// The buyer's bank sends a refund back. Returns false after the end of the faults, for a debit that has bounced,
+    /// and at the limit.
     fn send_back(&self, id: &str, key: &str) -> bool {
         let mut entries = self.entries();
         let entry = entries.get_mut(id).expect("it has a refund");
@@ -115,7 +117,8 @@ impl Provider {
         }
     }
 
-    /// The organizer refunds money of a captured payment in the provider's dashboard. Returns whether the payment allows that.
+    /// The organizer refunds money of a captured payment in the provider's dashboard. Returns whether the payment
+    /// allows that.
     fn refund_in_dashboard(&self, id: &str) -> bool {
         let mut entries = self.entries();
         let refundable = entries.get_mut(id).filter(|it| {

@@ -1,5 +1,5 @@
-//! Faults of disks: damaged and missing data, failed and slow syncs, and no space. Each function injects one and ends it; `None` if
-//! no node suits it.
+//! Faults of disks: damaged and missing data, failed and slow syncs, and no space. Each function injects one and ends
+//! it; `None` if no node suits it.
 
 use raft_node::storage::SpaceLevel;
 use test_disks::sim_disk::CrashMode;

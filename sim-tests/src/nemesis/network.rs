@@ -1,5 +1,5 @@
-//! Faults of the network: links that are cut, and frames and answers that are lost, late or repeated. Each function injects one
-//! and ends it; `None` if no node suits it.
+//! Faults of the network: links that are cut, and frames and answers that are lost, late or repeated. Each function
+//! injects one and ends it; `None` if no node suits it.
 
 use futures::future::join;
 use raft_node::health::Service;

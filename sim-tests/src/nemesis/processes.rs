@@ -1,5 +1,5 @@
-//! Faults of processes and machines: kills, power failures, stopped processes, wrong clocks, replaced nodes, and leaders that
-//! change. Each function injects one and ends it; `None` if no node suits it.
+//! Faults of processes and machines: kills, power failures, stopped processes, wrong clocks, replaced nodes, and
+//! leaders that change. Each function injects one and ends it; `None` if no node suits it.
 
 use std::sync::Arc;
 
@@ -58,8 +58,8 @@ pub async fn kill_repeatedly(world: &World, node: Target, times: u64, every_ms: 
     Some(())
 }
 
-/// Each time, power fails during many writes: while one sync is slow, others queue up, and their combined write is torn. Then
-/// power fails a few more times before the remains are overwritten.
+/// Each time, power fails during many writes: while one sync is slow, others queue up, and their combined write is
+/// torn. Then power fails a few more times before the remains are overwritten.
 pub async fn tear_writes(world: &World, node: Target, times: u64, every_ms: u64) -> Option<()> {
     let node = running(world, node)?;
     world.count("4 power fails repeatedly");

@@ -1,4 +1,5 @@
-//! Wallet support for simulated nodes: an untrusted certificate, and a push notification service that is slow and sometimes refuses.
+//! Wallet support for simulated nodes: an untrusted certificate, and a push notification service that is slow and
+//! sometimes refuses.
 
 use std::sync::Arc;
 use std::time::Duration;

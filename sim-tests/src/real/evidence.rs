@@ -126,8 +126,8 @@ async fn led(admins: &[SocketAddr]) -> Result<(), String> {
     Ok(())
 }
 
-/// Whether no order of a shard is in progress and no seat is held, except at events with long holds. [`Ledgers::quiet`] checks the
-/// deadlines of those.
+/// Whether no order of a shard is in progress and no seat is held, except at events with long holds. [`Ledgers::quiet`]
+/// checks the deadlines of those.
 fn quiet(shard: u16, view: &VerificationView, has_long_holds: impl Fn(Uuid) -> bool) -> Result<(), String> {
     if view.owed > 0 {
         return Err(format!("shard {shard} still owes messages or payments"));

@@ -1,4 +1,5 @@
-//! Evidence that the operators' API does not show: money, closed orders and deadlines. It is read from a backup of the running cluster.
+//! Evidence that the operators' API does not show: money, closed orders and deadlines. It is read from a backup of the
+//! running cluster.
 
 use std::collections::BTreeMap;
 use std::io::ErrorKind;
@@ -33,7 +34,8 @@ impl Ledgers {
         Ok(Self(ledgers.collect()))
     }
 
-    /// Whether cancelled events have no orders left, and every held seat belongs to an order whose deadline has not passed.
+    /// Whether cancelled events have no orders left, and every held seat belongs to an order whose deadline has not
+    /// passed.
     pub fn quiet(&self) -> Result<(), String> {
         for (shard, ledger) in &self.0 {
             if !ledger.orders_of_cancelled_events(1).is_empty() {

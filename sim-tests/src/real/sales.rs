@@ -25,7 +25,8 @@ pub struct Sale {
 }
 
 impl Sale {
-    /// Whether this is one of the further events of the sale. Their holds last ten minutes, which is longer than most runs.
+    /// Whether this is one of the further events of the sale. Their holds last ten minutes, which is longer than most
+    /// runs.
     pub fn has_side_event(&self, event: &str) -> bool {
         self.event.other_id == event || self.event.published.contains(event)
     }

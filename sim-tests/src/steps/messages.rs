@@ -1,4 +1,5 @@
-//! The entries of claims, reports and transactions (ADR 0105, ADR 0106) and of sale phases, as steps at which a leader can be killed.
+//! The entries of claims, reports and transactions (ADR 0105, ADR 0106) and of sale phases, as steps at which a leader
+//! can be killed.
 //!
 //! Ordinary runs kill leaders there too, at each phase of each kind of step (setting `transaction_crash_percent`).
 

@@ -1,5 +1,5 @@
-//! After-sale workload: the box office moves a ticket to another seat while others buy, or its holder returns it and spends the store
-//! credit.
+//! After-sale workload: the box office moves a ticket to another seat while others buy, or its holder returns it and
+//! spends the store credit.
 
 use futures::future::join;
 use serde_json::{Value, json};

@@ -76,7 +76,8 @@ impl<D: Endpoint> PastEvent<D> {
         self.change("PATCH", "sale", &json!({"action": "close"})).await;
     }
 
-    /// Returns whether the event was seen in the archive. A refusal is allowed, because payments and mails can be under way.
+    /// Returns whether the event was seen in the archive. A refusal is allowed, because payments and mails can be under
+    /// way.
     pub async fn archive(&self) -> bool {
         self.change("POST", "archive", &Value::Null).await;
         let list = "/api/v1/organizer/archived-events";

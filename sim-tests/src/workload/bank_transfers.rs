@@ -1,5 +1,6 @@
-//! A second house whose buyers pay by bank transfer. They want more seats than may be unpaid, in two shards. Its treasurer imports a
-//! statement several times, refunds an order, decides about debits in a table without headings, and returns money with a payout file.
+//! A second house whose buyers pay by bank transfer. They want more seats than may be unpaid, in two shards. Its
+//! treasurer imports a statement several times, refunds an order, decides about debits in a table without headings, and
+//! returns money with a payout file.
 //!
 //! The checker `transfers_are_kept` and those of seats and money judge the result.
 
@@ -185,7 +186,8 @@ impl<D: Endpoint> BuyerClient<D> {
         import().await;
     }
 
-    /// Each order has a debit of its price. Two requests decide about it at once, as a reversal and as a refund by hand.
+    /// Each order has a debit of its price. Two requests decide about it at once, as a reversal and as a refund by
+    /// hand.
     async fn import_debits(&self, orders: &[Awaited<D>]) -> Option<()> {
         let now = text::time(Timestamp(self.client.endpoint().now_ms()));
         let line = |it: &Awaited<D>| {

@@ -1,4 +1,5 @@
-//! Batch routes: the organizer publishes a draft, issues a guest list for it, clears a row, and copies the event to more dates.
+//! Batch routes: the organizer publishes a draft, issues a guest list for it, clears a row, and copies the event to
+//! more dates.
 //!
 //! Every request is sent twice, to random nodes. The repetition must name the same events, orders and tickets.
 

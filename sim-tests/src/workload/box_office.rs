@@ -1,5 +1,5 @@
-//! The box office sells tickets of an event whose online sale has not begun, takes the money itself, returns some of it, splits orders,
-//! and counts its till.
+//! The box office sells tickets of an event whose online sale has not begun, takes the money itself, returns some of
+//! it, splits orders, and counts its till.
 
 use serde_json::{Value, json};
 

@@ -326,8 +326,8 @@ impl<D: Endpoint> BuyerClient<D> {
         }
     }
 
-    /// Pays the price that the order has now, as the shop's page does. Ticket types that were refused can still change it, if the
-    /// request arrives again.
+    /// Pays the price that the order has now, as the shop's page does. Ticket types that were refused can still change
+    /// it, if the request arrives again.
     pub(super) async fn pay_shown_price(&self, order: &Success) {
         for _ in 0..3 {
             let Some(amount) = self.price(order).await else {
@@ -344,7 +344,8 @@ impl<D: Endpoint> BuyerClient<D> {
         }
     }
 
-    /// Repeats the payment until the answer is final. Returns its code. `method` is empty for an order that costs nothing.
+    /// Repeats the payment until the answer is final. Returns its code. `method` is empty for an order that costs
+    /// nothing.
     pub(super) async fn pay(&self, order: &Success, method: &str) -> String {
         let body = match method {
             "" => json!({}),

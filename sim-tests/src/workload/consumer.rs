@@ -1,4 +1,5 @@
-//! A program that follows the feed with one cursor at random nodes. The checker `pages_follow_the_log` judges its requests.
+//! A program that follows the feed with one cursor at random nodes. The checker `pages_follow_the_log` judges its
+//! requests.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,5 +1,6 @@
-//! The evening of a paid order: two copies of a ticket come at the same time, a door without a connection reports later, people go out
-//! and in, and some tickets get new codes. Some people have a ticket that another system has sold. The checker `ticket_admits_once` judges the log and the answers.
+//! The evening of a paid order: two copies of a ticket come at the same time, a door without a connection reports
+//! later, people go out and in, and some tickets get new codes. Some people have a ticket that another system has sold.
+//! The checker `ticket_admits_once` judges the log and the answers.
 
 use catalogue::text;
 use futures::future::join;

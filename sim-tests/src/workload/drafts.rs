@@ -1,4 +1,5 @@
-//! The organizer writes an event down before it is published. Two of them save it at the same time, and one has to be told.
+//! The organizer writes an event down before it is published. Two of them save it at the same time, and one has to be
+//! told.
 
 use serde_json::{Value, json};
 

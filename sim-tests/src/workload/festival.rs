@@ -1,6 +1,6 @@
-//! A festival that goes on sale during the faults: two days with day tickets and passes in three tiers, extras,
-//! and two standing sections that give some fans another home shard. While it sells, an area is added and a capacity changes. The
-//! first day ends in the middle of the run.
+//! A festival that goes on sale during the faults: two days with day tickets and passes in three tiers, extras, and two
+//! standing sections that give some fans another home shard. While it sells, an area is added and a capacity changes.
+//! The first day ends in the middle of the run.
 //!
 //! The checkers `areas_are_kept`, `allowance_kept` and `ticket_admits_once` judge the log.
 

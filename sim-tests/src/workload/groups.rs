@@ -1,7 +1,8 @@
-//! A class whose reservation is invoiced, extended, changed, and moved to other shards and another date before it is paid. A second
-//! reservation expires and is renewed.
+//! A class whose reservation is invoiced, extended, changed, and moved to other shards and another date before it is
+//! paid. A second reservation expires and is renewed.
 //!
-//! Each answer must have the first order number, the invoice and the expected price. The checkers of seats and money judge the rest.
+//! Each answer must have the first order number, the invoice and the expected price. The checkers of seats and money
+//! judge the rest.
 
 use std::sync::Arc;
 

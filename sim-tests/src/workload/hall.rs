@@ -1,5 +1,5 @@
-//! The organizer stores a hall plan and a picture, puts an event into that hall, and deletes everything again. Documents are
-//! stored in pieces, and faults interrupt that.
+//! The organizer stores a hall plan and a picture, puts an event into that hall, and deletes everything again.
+//! Documents are stored in pieces, and faults interrupt that.
 
 use bytes::Bytes;
 use charts::halls::Example;

@@ -1,4 +1,5 @@
-//! The organizer's house: two people change what it says at the same time, and somebody is invited, is limited to one event, gets another role and is removed.
+//! The organizer's house: two people change what it says at the same time, and somebody is invited, is limited to one
+//! event, gets another role and is removed.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,5 @@
-//! A visitor who keeps looking at seat maps in runs with fronts, so that stale views are read. `reads_are_fresh` judges the answers.
+//! A visitor who keeps looking at seat maps in runs with fronts, so that stale views are read. `reads_are_fresh` judges
+//! the answers.
 
 use std::sync::Arc;
 

@@ -33,7 +33,8 @@ impl<D: Endpoint> BuyerClient<D> {
         office.get(&statement).await;
     }
 
-    /// The buyer of a paid order names two recipients of its invoice, and may exchange or return a ticket. The office refunds the rest.
+    /// The buyer of a paid order names two recipients of its invoice, and may exchange or return a ticket. The office
+    /// refunds the rest.
     pub(super) async fn refund_in_steps(&self, order: &Success) {
         let office = self.office().await;
         self.name_recipient(order, "First Ltd").await;

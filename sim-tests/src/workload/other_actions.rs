@@ -102,7 +102,8 @@ impl<D: Endpoint> BuyerClient<D> {
         }
     }
 
-    /// The value may be submitted before it counts: anyone can compute those of the test beacon. Then it must be refused.
+    /// The value may be submitted before it counts: anyone can compute those of the test beacon. Then it must be
+    /// refused.
     async fn submit_beacon_value(&self, event: &str) {
         let document = self
             .client

@@ -1,5 +1,5 @@
-//! The requests of a tour with sale phases: those of its organizer, and those of fans who buy at several nights in one turn.
-//! `world/phases.rs` puts them in order.
+//! The requests of a tour with sale phases: those of its organizer, and those of fans who buy at several nights in one
+//! turn. `world/phases.rs` puts them in order.
 
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
@@ -194,8 +194,8 @@ pub struct Fan<'a, D> {
 }
 
 impl<D: Endpoint> Fan<'_, D> {
-    /// Joins a phase, waits for their turn and buys. Some change the buyer of an order, list a ticket for resale, or keep a part of
-    /// their allowance and come back after the phase.
+    /// Joins a phase, waits for their turn and buys. Some change the buyer of an order, list a ticket for resale, or
+    /// keep a part of their allowance and come back after the phase.
     pub async fn take_part(&self, phase: &SalePhase, code: Option<&str>) -> Option<()> {
         let (client, key) = (&self.buyer.client, |step: &str| {
             format!("phase {} {step}", phase.number)
@@ -283,7 +283,8 @@ impl<D: Endpoint> Fan<'_, D> {
         Some(())
     }
 
-    /// Gives a held order to an account that has not joined the phase, which pays. Its places still count against the fan's admission.
+    /// Gives a held order to an account that has not joined the phase, which pays. Its places still count against the
+    /// fan's admission.
     async fn hand_over(&self, key: &str, token: &str) -> Option<()> {
         let order = self.reserve(key, &self.two_places(token)).await?;
         let name = format!("friend of {} at {key}", self.buyer.name());
@@ -306,9 +307,11 @@ impl<D: Endpoint> Fan<'_, D> {
         Some(())
     }
 
-    /// Buys two places, lists one for resale, and meanwhile buys another one in the same section, whose share may be full.
+    /// Buys two places, lists one for resale, and meanwhile buys another one in the same section, whose share may be
+    /// full.
     ///
-    /// The fan pays without the card of the others, because `cards_are_limited` does not follow the refunds of single tickets.
+    /// The fan pays without the card of the others, because `cards_are_limited` does not follow the refunds of single
+    /// tickets.
     async fn buy_and_list(&self, key: &str, token: &str) -> Option<()> {
         let mut wanted = self.two_places(token);
         let order = self.reserve(key, &wanted).await?;
@@ -325,8 +328,8 @@ impl<D: Endpoint> Fan<'_, D> {
         join(self.buyer.resell(&order, LISTED_MS), buy_again).await.1
     }
 
-    /// A request for standing places at the latest night. `seats_linearize` follows numbered seats neither to a new buyer nor through
-    /// a resale.
+    /// A request for standing places at the latest night. `seats_linearize` follows numbered seats neither to a new
+    /// buyer nor through a resale.
     fn two_places(&self, token: &str) -> Value {
         let section = STANDING[self.buyer.client.random().below(2) as usize];
         json!({

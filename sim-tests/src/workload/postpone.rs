@@ -1,5 +1,5 @@
-//! An event with a sale phase, a price tier and a door that is postponed after a preview. Under faults the request is repeated, and no
-//! time may move twice.
+//! An event with a sale phase, a price tier and a door that is postponed after a preview. Under faults the request is
+//! repeated, and no time may move twice.
 
 use catalogue::text;
 use ledger::Timestamp;

@@ -30,7 +30,8 @@ impl<D: Endpoint> BuyerClient<D> {
         let is_changed = self.change_rules(&path).await;
         let listed = self.client.call("GET", &path, None, &Value::Null).await;
         if let Reply::Answered(200, list) = &listed {
-            // The list is linearizable. Concurrent sales of real processes share the house, and save the other threshold.
+            // The list is linearizable. Concurrent sales of real processes share the house, and save the other
+            // threshold.
             let has_rules = !is_changed || THRESHOLDS.iter().any(|saved| list["threshold"] == *saved);
             self.must(has_rules, "a list with a saved threshold", listed.clone());
             let has_time = delivery.is_none_or(|at| list["delivers_at"] == at);
@@ -53,7 +54,8 @@ impl<D: Endpoint> BuyerClient<D> {
         }
     }
 
-    /// Sets another threshold, and returns whether the change was acknowledged. A second change of the same revision must be refused.
+    /// Sets another threshold, and returns whether the change was acknowledged. A second change of the same revision
+    /// must be refused.
     async fn change_rules(&self, path: &str) -> bool {
         let path = format!("{path}/rules");
         let known = self.client.call("GET", &path, None, &Value::Null).await;

@@ -1,5 +1,6 @@
-//! A place that more people want than there are. Whoever does not get it waits on the standby list, and buys what is offered when the
-//! ticket comes back, or when its holder sells it on. The checkers `freed_seats_in_line` and `capacity_at_every_index` judge the log.
+//! A place that more people want than there are. Whoever does not get it waits on the standby list, and buys what is
+//! offered when the ticket comes back, or when its holder sells it on. The checkers `freed_seats_in_line` and
+//! `capacity_at_every_index` judge the log.
 
 use std::sync::Arc;
 
@@ -31,7 +32,8 @@ pub enum WithTicket {
     },
 }
 
-/// Creates the event with the single place. Runs in which every order has to end have none, because an offer lasts for hours.
+/// Creates the event with the single place. Runs in which every order has to end have none, because an offer lasts for
+/// hours.
 pub async fn create_small_event<D: Endpoint>(
     endpoint: &Arc<D>,
     history: &Arc<History>,
@@ -130,7 +132,8 @@ impl<D: Endpoint> BuyerClient<D> {
         self.reread(order).await;
     }
 
-    /// Returns the order that is offered. Whoever loses patience leaves the list, and with it an offer that comes at that moment.
+    /// Returns the order that is offered. Whoever loses patience leaves the list, and with it an offer that comes at
+    /// that moment.
     async fn wait_in_line(&self, event: &str) -> Option<Success> {
         let path = format!("/api/v1/events/{event}/standby");
         self.get(&path).await;

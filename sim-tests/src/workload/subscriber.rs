@@ -1,5 +1,5 @@
-//! An organizer who subscribes to the facts of the event during the sale, and manages the webhook. The checker `webhooks_arrive`
-//! judges what the receiver has got.
+//! An organizer who subscribes to the facts of the event during the sale, and manages the webhook. The checker
+//! `webhooks_arrive` judges what the receiver has got.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -47,7 +47,8 @@ pub struct Subscriber<D> {
 }
 
 impl<D: Endpoint> Subscriber<D> {
-    /// Subscribes and manages the webhook. `None` if the run has none, or if the sale ends before the cluster can store it.
+    /// Subscribes and manages the webhook. `None` if the run has none, or if the sale ends before the cluster can store
+    /// it.
     pub async fn subscribe(
         endpoint: Arc<D>,
         history: Arc<History>,
@@ -141,7 +142,8 @@ impl<D: Endpoint> Subscriber<D> {
         }
     }
 
-    /// A change ends the pause after a failure, which a wrong clock can make longer than a run. Returns whether it was made.
+    /// A change ends the pause after a failure, which a wrong clock can make longer than a run. Returns whether it was
+    /// made.
     async fn end_pause(&self, description: &str) -> bool {
         let change = json!({"description": description, "enabled": true});
         let reply = self
@@ -152,7 +154,8 @@ impl<D: Endpoint> Subscriber<D> {
         matches!(reply, Reply::Answered(200, _))
     }
 
-    /// In a settled cluster: waits until the receiver has the facts that the feed has, or until that has taken too long.
+    /// In a settled cluster: waits until the receiver has the facts that the feed has, or until that has taken too
+    /// long.
     pub async fn finish(self, receiver: &Receiver) -> Deliveries {
         let until = self.client.endpoint().elapsed() + DELIVERED_WITHIN;
         let has_time = || self.client.endpoint().elapsed() < until;

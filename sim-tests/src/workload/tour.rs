@@ -1,5 +1,5 @@
-//! An event whose three sections are in different shards, and people who use every feature across them. A run plays one of four
-//! stories. The checker `shards_agree` and those of seats and money judge the result.
+//! An event whose three sections are in different shards, and people who use every feature across them. A run plays one
+//! of four stories. The checker `shards_agree` and those of seats and money judge the result.
 
 use std::sync::Arc;
 

@@ -1,6 +1,6 @@
-//! People who sign in with codes during the faults, guess codes, use a code twice, buy a ticket, sign out and erase their data.
-//! What must be refused is checked by `checker/abuse_is_refused`. A mail whose code request was acknowledged must not disappear,
-//! nor may the mail with the ticket.
+//! People who sign in with codes during the faults, guess codes, use a code twice, buy a ticket, sign out and erase
+//! their data. What must be refused is checked by `checker/abuse_is_refused`. A mail whose code request was
+//! acknowledged must not disappear, nor may the mail with the ticket.
 //!
 //! `mails_are_sent`: sign-in codes, tickets and changes of events are emailed, even if nodes or the mail server fail
 //! (`app/mail/src/`).
@@ -40,7 +40,8 @@ pub async fn work(world: Arc<World>, event: EventOnSale, history: Arc<History>) 
     }
 }
 
-/// Everyone with a valid ticket knows where the event takes place, however often that was changed. No mail is due any more.
+/// Everyone with a valid ticket knows where the event takes place, however often that was changed. No mail is due any
+/// more.
 pub fn check_news(world: &World) {
     let Some(running) = world.members().into_iter().find_map(|node| world.running_node(node)) else {
         return;
@@ -297,7 +298,8 @@ impl Person {
         }
     }
 
-    /// Whether a replica knows the paid order, and no mail about it is due. Mails about a cancelled event contain no tickets.
+    /// Whether a replica knows the paid order, and no mail about it is due. Mails about a cancelled event contain no
+    /// tickets.
     fn is_mail_finished(&self, id: OrderId) -> bool {
         self.world.members().into_iter().any(|node| {
             let running = self.world.running_node(node);

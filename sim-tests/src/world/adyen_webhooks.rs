@@ -1,4 +1,5 @@
-//! Delivers Adyen's events in batches. They are repeated, delayed and reordered, and forged batches in between must be refused.
+//! Delivers Adyen's events in batches. They are repeated, delayed and reordered, and forged batches in between must be
+//! refused.
 
 use std::sync::{Arc, Weak};
 use std::time::Duration;

@@ -1,7 +1,7 @@
 //! Archives and restores an event during the sale and its faults, among late reports of the payment provider.
 //!
-//! The checker `archive_loses_nothing` judges the log. Before the final checks [`restore_all`] brings the event back, so the other
-//! checkers include its orders and its money.
+//! The checker `archive_loses_nothing` judges the log. Before the final checks [`restore_all`] brings the event back,
+//! so the other checkers include its orders and its money.
 //!
 //! The provider repeats its reports, and chargebacks, refunds and new ticket codes bring the event back.
 

@@ -1,5 +1,5 @@
-//! P14: one replica of the settled cluster gets a seat, a payment or a person that is not in the log. The periodic check has to
-//! find it. It must not serve from then on, and has to get the state and the feed of the others.
+//! P14: one replica of the settled cluster gets a seat, a payment or a person that is not in the log. The periodic
+//! check has to find it. It must not serve from then on, and has to get the state and the feed of the others.
 //!
 //! The replica is a leader, a follower or a learner. It may then write a snapshot and lose power, and must not serve
 //! after its restart either. If a voter is down, no majority agrees, and the group halts until that voter returns or an

@@ -1,5 +1,5 @@
-//! A sign-in at a house's domain during the faults. The house then tries the code and the session at the operator's domain, which
-//! `checker/abuse_is_refused` judges.
+//! A sign-in at a house's domain during the faults. The house then tries the code and the session at the operator's
+//! domain, which `checker/abuse_is_refused` judges.
 
 use base::config::OWN_ISSUER;
 use base::identity::person_id;

@@ -1,4 +1,5 @@
-//! One fault on the settled cluster at the end of a run, with the leaders and the readiness that have to follow (ADR 0107, ADR 0108).
+//! One fault on the settled cluster at the end of a run, with the leaders and the readiness that have to follow (ADR
+//! 0107, ADR 0108).
 //!
 //! Among overlapping faults, no particular node has to lead or to be ready.
 //!

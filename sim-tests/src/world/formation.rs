@@ -1,7 +1,7 @@
 //! Formation of the cluster, by `usher init` or by the setting `bootstrap`.
 //!
-//! With `founder_silent_ms`, one founder is down or cut off meanwhile. The cluster version cannot be raised without it, so the
-//! others have to wait: they are not ready, and `usher init` names the founder (`formation_waits_for_all`).
+//! With `founder_silent_ms`, one founder is down or cut off meanwhile. The cluster version cannot be raised without it,
+//! so the others have to wait: they are not ready, and `usher init` names the founder (`formation_waits_for_all`).
 
 use std::sync::Arc;
 use std::time::Duration;

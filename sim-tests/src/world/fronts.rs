@@ -1,4 +1,5 @@
-//! Front nodes: machines without a disk that get most requests of clients, and are killed and disconnected during the faults.
+//! Front nodes: machines without a disk that get most requests of clients, and are killed and disconnected during the
+//! faults.
 //!
 //! They are cut off from the core nodes, or from all nodes.
 

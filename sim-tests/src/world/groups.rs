@@ -1,5 +1,6 @@
 //! An event that more people of one domain join than their group keeps: some unverified, and two with the same mailbox.
-//! `checker/draw_is_fair` recomputes the positions, and `checker/queue_order` compares them with what nodes and fronts have answered.
+//! `checker/draw_is_fair` recomputes the positions, and `checker/queue_order` compares them with what nodes and fronts
+//! have answered.
 
 use std::sync::Arc;
 

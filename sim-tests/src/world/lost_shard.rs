@@ -1,8 +1,9 @@
 //! A shard loses its voters in the middle of a sale, and is repaired from a copy that may lag (ADR 0117).
 //!
-//! It follows all other checks, because they assume that no entry is ever lost. Its buyers propose their commands themselves, since the
-//! API could not read the replicas that lag. A presale, ballots and bank transfers use the API, because its tokens and records are what
-//! outlives the lost entries. Their requests go to the witness, if there is one.
+//! It follows all other checks, because they assume that no entry is ever lost. Its buyers propose their commands
+//! themselves, since the API could not read the replicas that lag. A presale, ballots and bank transfers use the API,
+//! because its tokens and records are what outlives the lost entries. Their requests go to the witness, if there is
+//! one.
 //!
 //! In clusters with enough nodes, most runs do this instead of the drill. Two or three voters are destroyed in the
 //! middle of orders across shards, usually after the other replicas were cut off from the shard's log. During the
@@ -133,8 +134,8 @@ async fn eventually<T>(check: impl AsyncFnMut() -> Result<T, String>) -> Result<
     within(EVENTUALLY, check).await
 }
 
-/// Without `clock_lead_max_ms`, a leader's wrong clock can have left its group up to an hour ahead. A draw would wait that long for its
-/// beacon value, so the operator resets the clocks (ADR 0002).
+/// Without `clock_lead_max_ms`, a leader's wrong clock can have left its group up to an hour ahead. A draw would wait
+/// that long for its beacon value, so the operator resets the clocks (ADR 0002).
 async fn reset_wrong_clocks(world: &World, operator: &Operator, core: &RunningNode) -> Result<(), String> {
     let is_ahead = |group: &u32| core.node.clock_ahead_ms(*group) > Some(CLOCK_AHEAD_MS_MAX);
     let Some(group) = core.node.groups().into_iter().find(is_ahead) else {

@@ -1,4 +1,5 @@
-//! Kills a node at a step of a move: the one that carries the step out, the leader of the group, or the node that the step names.
+//! Kills a node at a step of a move: the one that carries the step out, the leader of the group, or the node that the
+//! step names.
 
 use std::sync::{Arc, Weak};
 use std::time::Duration;

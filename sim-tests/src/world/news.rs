@@ -1,5 +1,5 @@
-//! People who agree to a house's news during the faults, and revoke it at other nodes. After an acknowledged revocation, every node
-//! refuses a repetition of the consent.
+//! People who agree to a house's news during the faults, and revoke it at other nodes. After an acknowledged
+//! revocation, every node refuses a repetition of the consent.
 
 use base::config::ApiConfig;
 use base64::Engine;

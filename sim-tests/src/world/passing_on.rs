@@ -1,5 +1,5 @@
-//! People who get a ticket from a friend during the faults. When it is theirs, the friend's copy admits nobody, which the checker
-//! `earlier_codes_are_void` judges.
+//! People who get a ticket from a friend during the faults. When it is theirs, the friend's copy admits nobody, which
+//! the checker `earlier_codes_are_void` judges.
 
 use catalogue::text;
 use ledger::Timestamp;

@@ -1,5 +1,5 @@
-//! People who add a passkey during the faults, sign in with it at other nodes, and remove it. An acknowledged passkey works, and a
-//! removed one is refused.
+//! People who add a passkey during the faults, sign in with it at other nodes, and remove it. An acknowledged passkey
+//! works, and a removed one is refused.
 //!
 //! Mechanism: passkeys are in the people's store, which every core node has.
 

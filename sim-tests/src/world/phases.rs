@@ -1,5 +1,6 @@
-//! A tour that goes on sale during the faults: a ballot whose winners grow, a presale with fewer single codes than fans, and a
-//! general sale. Meanwhile a night is added, and another one is paused or cancelled. In the end the tour may be archived.
+//! A tour that goes on sale during the faults: a ballot whose winners grow, a presale with fewer single codes than
+//! fans, and a general sale. Meanwhile a night is added, and another one is paused or cancelled. In the end the tour
+//! may be archived.
 //!
 //! The checkers `phases_are_kept`, `allowance_kept`, `cards_are_limited` and `pass_spent_once` judge the log.
 
@@ -268,7 +269,8 @@ pub fn has_unfinished_ballot(ledger: &Ledger) -> bool {
     })
 }
 
-/// Every entrant of a ballot has the email with their result. After the ballot's end, only those whose email counts as sent.
+/// Every entrant of a ballot has the email with their result. After the ballot's end, only those whose email counts as
+/// sent.
 pub fn check_ballot_mails(world: &World, running: &RunningNode) {
     let entrants = world.lock(&world.ballot_entrants).clone();
     let check = |ledger: &Ledger| {

@@ -48,7 +48,8 @@ pub(super) fn create(
     (accounts, start)
 }
 
-/// Makes a provider unreachable for all nodes, once or twice during the sale. It begins with the first account of the main event.
+/// Makes a provider unreachable for all nodes, once or twice during the sale. It begins with the first account of the
+/// main event.
 pub async fn cause_outages(world: Arc<World>, history: Arc<History>) {
     let Some(second) = world.scenario.second_account else {
         return;
@@ -93,8 +94,8 @@ pub fn has_stored_webhook(core: &RunningNode) -> bool {
         .any(|(_, shard)| shard.read(|ledger, _, _| knows(ledger)))
 }
 
-/// A repeated report of a second or late payment begins its reversal again, whose result Adyen has reported before. The cluster would
-/// wait a day for it (ADR 0138), so the operator sends it again.
+/// A repeated report of a second or late payment begins its reversal again, whose result Adyen has reported before. The
+/// cluster would wait a day for it (ADR 0138), so the operator sends it again.
 pub fn report_reversals_again(world: &World, ledger: &Ledger) {
     let adyen = world.accounts.adyen.as_ref();
     let Some(adyen) = adyen.filter(|it| !it.has_reports_under_way()) else {

@@ -1,7 +1,8 @@
-//! Visitors who ask for sign-in codes for addresses that the mail server refuses. The codes of other people must not wait for them.
+//! Visitors who ask for sign-in codes for addresses that the mail server refuses. The codes of other people must not
+//! wait for them.
 //!
-//! The deadline is measured on the settled cluster, where no other fault can delay an email. The refused emails from the time of the
-//! faults are then still due, and a new leader has no record of their attempts.
+//! The deadline is measured on the settled cluster, where no other fault can delay an email. The refused emails from
+//! the time of the faults are then still due, and a new leader has no record of their attempts.
 //!
 //! The codes for other addresses have to arrive within 15 seconds. This check takes the place of the drill.
 

@@ -1,5 +1,5 @@
-//! People who ask for their tickets again at the moment when the previous mail arrives, while its result is on its way into the
-//! log. That result must not count for the new request.
+//! People who ask for their tickets again at the moment when the previous mail arrives, while its result is on its way
+//! into the log. That result must not count for the new request.
 
 use std::time::Duration;
 

@@ -1,10 +1,10 @@
-//! Upgrades the cluster node by node during the sale and its faults, and raises the cluster version at the end,
-//! as `usher cluster upgrade --finish` does. It also attempts this too early. Some nodes try the new release and return to
+//! Upgrades the cluster node by node during the sale and its faults, and raises the cluster version at the end, as
+//! `usher cluster upgrade --finish` does. It also attempts this too early. Some nodes try the new release and return to
 //! the previous one before their upgrade.
 //!
-//! A node of the previous release is this program with the schema of that release ([`crate::earlier_release`]): it supports the
-//! cluster version [`PREVIOUS`], reports that, and stops at newer commands. A node that has to stop is a violation:
-//! `upgrades_are_safe`.
+//! A node of the previous release is this program with the schema of that release ([`crate::earlier_release`]): it
+//! supports the cluster version [`PREVIOUS`], reports that, and stops at newer commands. A node that has to stop is a
+//! violation: `upgrades_are_safe`.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
@@ -179,8 +179,8 @@ pub fn at_first(scenario: &Scenario, node: usize) -> u16 {
 mod tests {
     use super::*;
 
-    /// The sale had ended after 33 s while the last node's upgrade was planned for 86 s. The upgrade was then reported as
-    /// stuck 60 s after the end of the faults, although it took only a second.
+    /// The sale had ended after 33 s while the last node's upgrade was planned for 86 s. The upgrade was then reported
+    /// as stuck 60 s after the end of the faults, although it took only a second.
     #[test]
     fn an_upgrade_planned_for_long_after_the_sale_is_waited_for() {
         let second = Duration::from_secs;

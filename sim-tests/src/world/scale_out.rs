@@ -1,4 +1,5 @@
-//! An operator who adds shard nodes and shards during the sale, drains a shard node and lets it return, and removes another one.
+//! An operator who adds shard nodes and shards during the sale, drains a shard node and lets it return, and removes
+//! another one.
 //!
 //! Clusters grow to up to 12 nodes (settings `shard_nodes` and `added_shards`).
 
@@ -41,8 +42,8 @@ impl ScaleOut {
         }
     }
 
-    /// Whether all remaining steps transfer a leadership to a node whose clock is wrong. Clocks are skewed from the start,
-    /// and such a node must not lead until the world has healed.
+    /// Whether all remaining steps transfer a leadership to a node whose clock is wrong. Clocks are skewed from the
+    /// start, and such a node must not lead until the world has healed.
     fn waits_only_for_clocks(&self, members: &MembersView) -> bool {
         let nodes = self.world.nodes_with_disks().into_iter();
         let refused: Vec<String> = nodes

@@ -1,5 +1,5 @@
-//! An event whose people join with unverified addresses, some of them twice, and sign in at their turn: in time, late, or never.
-//! `checker/queue_order` judges the result.
+//! An event whose people join with unverified addresses, some of them twice, and sign in at their turn: in time, late,
+//! or never. `checker/queue_order` judges the result.
 
 use std::sync::Arc;
 
@@ -25,7 +25,8 @@ pub async fn create_event(world: &Arc<World>, history: &Arc<History>, main: &Eve
     Some(create_rush(world, history, main, "Shed", 3_000).await)
 }
 
-/// Creates an event that verifies addresses at the turn. The checkers know seats by name, so each event needs a `section` of its own.
+/// Creates an event that verifies addresses at the turn. The checkers know seats by name, so each event needs a
+/// `section` of its own.
 pub(super) async fn create_rush(
     world: &Arc<World>,
     history: &Arc<History>,

@@ -26,7 +26,8 @@ pub struct Account {
     pub refund_refusal: Option<String>,
     /// The reason with which the next valid capture is refused.
     pub capture_refusal: Option<String>,
-    /// The webhook's setting "Include the originalReference for CHARGEBACK_REVERSED events". It is off in a new account.
+    /// The webhook's setting "Include the originalReference for CHARGEBACK_REVERSED events". It is off in a new
+    /// account.
     pub names_reversed_disputes: bool,
     /// The merchant reference in the webhooks of captures, refunds and reversals.
     pub modification_reference: ModificationReference,
@@ -36,7 +37,8 @@ pub struct Account {
     pub repetition_reason: &'static str,
     /// The account's money was paid out, so that every refund is refused with [`crate::NO_FUNDS`].
     pub lacks_funds: bool,
-    /// A session without one of these fields is refused. The guide requires [`crate::HOSTED_FIELDS`], and the OpenAPI file does not.
+    /// A session without one of these fields is refused. The guide requires [`crate::HOSTED_FIELDS`], and the OpenAPI
+    /// file does not.
     pub required_session_fields: &'static [&'static str],
     pub(crate) sessions: Vec<Session>,
     pub(crate) payments: Vec<Payment>,

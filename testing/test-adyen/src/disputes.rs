@@ -1,4 +1,5 @@
-//! Disputes. A payment can have several, also with the same amount. Each action fails if the state of the dispute does not allow it.
+//! Disputes. A payment can have several, also with the same amount. Each action fails if the state of the dispute does
+//! not allow it.
 
 use crate::{Account, State};
 
@@ -13,8 +14,8 @@ pub struct Chargeback {
 }
 
 impl Account {
-    /// Opens the payment's first dispute. After the reversal of its latest one, this is the second chargeback, which has the amount
-    /// of the first.
+    /// Opens the payment's first dispute. After the reversal of its latest one, this is the second chargeback, which
+    /// has the amount of the first.
     pub fn charge_back(&mut self, payment: &str, amount: u64) -> Result<(), String> {
         let at = self.position(payment)?;
         match self.payments[at].chargebacks.last().cloned() {
@@ -31,7 +32,8 @@ impl Account {
         self.reverse_dispute(&lost.ok_or("no chargeback can be defended")?.reference)
     }
 
-    /// A bank charges an amount back, whatever was refunded or charged back before. Returns the PSP reference of the new dispute.
+    /// A bank charges an amount back, whatever was refunded or charged back before. Returns the PSP reference of the
+    /// new dispute.
     pub fn open_dispute(&mut self, payment: &str, amount: u64) -> Result<String, String> {
         let (at, reference) = (self.position(payment)?, self.new_reference());
         let known = &mut self.payments[at];
@@ -81,8 +83,8 @@ impl Account {
         Ok((at, known.ok_or("no such dispute")?))
     }
 
-    /// The report always names the dispute. After the first chargeback, a webhook does so only with `names_reversed_disputes`, and
-    /// otherwise has the payment's reference as its `pspReference`.
+    /// The report always names the dispute. After the first chargeback, a webhook does so only with
+    /// `names_reversed_disputes`, and otherwise has the payment's reference as its `pspReference`.
     fn announce_dispute(&mut self, dispute: &str, code: &'static str, kind: &str) -> Result<(), String> {
         let (at, &mut Chargeback { value, .. }) = self.dispute_mut(dispute)?;
         let mut event = self.bank_event(at, code).because("Other Fraud");

@@ -108,7 +108,8 @@ impl Account {
         self.emit(at, event);
     }
 
-    /// An event that a bank causes. Banks take days and tests do not, so its date is at least a second after the previous one.
+    /// An event that a bank causes. Banks take days and tests do not, so its date is at least a second after the
+    /// previous one.
     pub(crate) fn bank_event(&self, at: usize, code: &'static str) -> Event {
         let payment = &self.payments[at];
         let at_ms = self.now_ms.max(payment.last_event_ms + 1_000);

@@ -106,8 +106,8 @@ impl Account {
         Ok(())
     }
 
-    /// Adyen repeats a failed refund with success, under the same PSP reference. The guides promise no new check of the payment's
-    /// balance, so the buyer gets this refund in addition to any that was made meanwhile.
+    /// Adyen repeats a failed refund with success, under the same PSP reference. The guides promise no new check of the
+    /// payment's balance, so the buyer gets this refund in addition to any that was made meanwhile.
     pub fn repeat_refund(&mut self, refund: &str) -> Result<(), String> {
         let (at, known) = self.refund_mut(refund)?;
         if !known.has_failed || known.is_reversed {

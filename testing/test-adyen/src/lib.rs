@@ -1,12 +1,13 @@
-//! A stand-in of Adyen for tests: Hosted Checkout (API versions 71 and 72), standard webhooks, and settlement details reports.
+//! A stand-in of Adyen for tests: Hosted Checkout (API versions 71 and 72), standard webhooks, and settlement details
+//! reports.
 //!
-//! It follows Adyen's documentation and OpenAPI files. The contract test of `payments` checks its answers and webhooks against the
-//! types of Adyen's own client.
+//! It follows Adyen's documentation and OpenAPI files. The contract test of `payments` checks its answers and webhooks
+//! against the types of Adyen's own client.
 //!
-//! - [`Account`] is the model of a merchant account: no I/O, no clock. Tests also use it to act as buyers, as banks, and as people
-//!   in the Customer Area.
-//! - `Server` offers an account and its hosted pages over HTTP on the loopback interface, and sends its webhooks. Scripts act
-//!   through its routes under `/control/`, and the package's program runs a server for them.
+//! - [`Account`] is the model of a merchant account: no I/O, no clock. Tests also use it to act as buyers, as banks,
+//!   and as people in the Customer Area.
+//! - `Server` offers an account and its hosted pages over HTTP on the loopback interface, and sends its webhooks.
+//!   Scripts act through its routes under `/control/`, and the package's program runs a server for them.
 
 mod account;
 mod api;

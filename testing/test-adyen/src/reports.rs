@@ -62,7 +62,8 @@ impl Account {
         self.movements.push(Movement { at_ms, line });
     }
 
-    /// Adyen credits a refund that the acquirer has not cleared for 30 days, and sends no webhook. The refund remains in force.
+    /// Adyen credits a refund that the acquirer has not cleared for 30 days, and sends no webhook. The refund remains
+    /// in force.
     pub fn leave_refund_uncleared(&mut self, refund: &str) -> Result<(), String> {
         self.book_refund(refund, "RefundNotCleared")
     }
@@ -79,7 +80,8 @@ impl Account {
         Ok(())
     }
 
-    /// Adyen debits a capture whose money has not arrived for 30 days, and sends no webhook. The capture remains in force.
+    /// Adyen debits a capture whose money has not arrived for 30 days, and sends no webhook. The capture remains in
+    /// force.
     pub fn reverse_settlement(&mut self, payment: &str) -> Result<(), String> {
         self.book_capture(payment, "SettledReversed")
     }

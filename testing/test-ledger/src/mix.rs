@@ -16,10 +16,11 @@ pub struct Mix {
     pub durations_ms: &'static [u64],
     /// Draws an amount that a clerk enters, in cents.
     pub amount: fn(&Rng) -> u64,
-    /// Whether commands also have values that exact models of tickets and money do not follow, such as wrong prices and reused ids.
+    /// Whether commands also have values that exact models of tickets and money do not follow, such as wrong prices and
+    /// reused ids.
     pub has_unusual_values: bool,
-    /// Whether actions keep returning to one order, and mostly wait for their messages. Features then meet in the same order, and
-    /// counts reach their limits.
+    /// Whether actions keep returning to one order, and mostly wait for their messages. Features then meet in the same
+    /// order, and counts reach their limits.
     pub has_focus: bool,
 }
 

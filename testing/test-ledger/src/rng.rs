@@ -2,7 +2,8 @@
 
 use std::cell::Cell;
 
-/// SplitMix64. A run follows from its seed alone. Draws take `&self`, so that they can be mixed with reads of the shards.
+/// SplitMix64. A run follows from its seed alone. Draws take `&self`, so that they can be mixed with reads of the
+/// shards.
 #[derive(Clone)]
 pub struct Rng(Cell<u64>);
 

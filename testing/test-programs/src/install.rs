@@ -71,7 +71,8 @@ pub(super) fn python(name: &str, package: &str) -> Result<PathBuf, String> {
     Ok(program)
 }
 
-/// One pip for all environments, because its own installation takes longer than that of most packages. It needs version 22.3.
+/// One pip for all environments, because its own installation takes longer than that of most packages. It needs version
+/// 22.3.
 fn pip() -> Result<PathBuf, String> {
     let dir = directory().join("pip");
     let program = dir.join("bin/pip");

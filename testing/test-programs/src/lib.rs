@@ -16,8 +16,8 @@ use std::fs::File;
 use std::io::Write;
 use std::path::PathBuf;
 
-/// The environment variable with the file to which skipped tests are added, a line each. Set by `cargo xtask test`. Nodes
-/// refuse unknown variables that begin with `USHER_`.
+/// The environment variable with the file to which skipped tests are added, a line each. Set by `cargo xtask test`.
+/// Nodes refuse unknown variables that begin with `USHER_`.
 pub const SKIPPED_FILE: &str = "SKIPPED_TESTS";
 
 /// The environment variable that is set while the first tier runs, whose tests must not need outside programs.
@@ -38,7 +38,8 @@ pub fn debian(name: &str, package: &str) -> Option<PathBuf> {
     found
 }
 
-/// The folder with PostgreSQL's programs, which Debian keeps out of the path. `None`: they are missing, and the calling test is skipped.
+/// The folder with PostgreSQL's programs, which Debian keeps out of the path. `None`: they are missing, and the calling
+/// test is skipped.
 pub fn postgres() -> Option<PathBuf> {
     refuse_in_first_tier();
     let found = install::postgres().or_else(|| {
@@ -51,8 +52,8 @@ pub fn postgres() -> Option<PathBuf> {
     found
 }
 
-/// The program `name` of Python packages, for example `schemathesis==4.1.0`, separated by spaces. They are installed below
-/// the build directory. `None`: that was not possible, and the calling test is skipped.
+/// The program `name` of Python packages, for example `schemathesis==4.1.0`, separated by spaces. They are installed
+/// below the build directory. `None`: that was not possible, and the calling test is skipped.
 pub fn python(name: &str, package: &str) -> Option<PathBuf> {
     refuse_in_first_tier();
     let found = install::python(name, package);
@@ -61,8 +62,8 @@ pub fn python(name: &str, package: &str) -> Option<PathBuf> {
         .ok()
 }
 
-/// The program `name` of npm packages, for example `@redocly/cli@2.0.0`, separated by spaces. They are installed below the
-/// build directory.
+/// The program `name` of npm packages, for example `@redocly/cli@2.0.0`, separated by spaces. They are installed below
+/// the build directory.
 /// `None`: that was not possible, and the calling test is skipped.
 pub fn npm(name: &str, package: &str) -> Option<PathBuf> {
     refuse_in_first_tier();
@@ -72,8 +73,8 @@ pub fn npm(name: &str, package: &str) -> Option<PathBuf> {
         .ok()
 }
 
-/// The folder `node_modules` with these npm packages, as for [`npm`]. `None`: they could not be installed, and the calling test
-/// is skipped.
+/// The folder `node_modules` with these npm packages, as for [`npm`]. `None`: they could not be installed, and the
+/// calling test is skipped.
 pub fn npm_packages(package: &str) -> Option<PathBuf> {
     refuse_in_first_tier();
     let found = install::npm_packages(package);

@@ -130,8 +130,8 @@ impl LocalBackend {
         Self::at_version(shards, catalogue::version::NEWEST)
     }
 
-    /// A cluster whose version was not raised further. Services need [`catalogue::version::PREVIOUS`] or later: below it, apply
-    /// commands directly, and [`Self::upgrade`] before the first request.
+    /// A cluster whose version was not raised further. Services need [`catalogue::version::PREVIOUS`] or later: below
+    /// it, apply commands directly, and [`Self::upgrade`] before the first request.
     pub fn at_version(shards: u16, to: u16) -> Arc<Self> {
         Self::with_catalogue(Catalogue::default(), shards, to)
     }
@@ -196,9 +196,9 @@ impl LocalBackend {
         }
     }
 
-    /// Builds the ledgers anew at an old version, from the commands that they have accepted. Those that the version lacks are
-    /// left out. [`Self::upgrade`] then gives the state that an earlier release would have left. Messages between shards are
-    /// replayed as they were, so orders should be local.
+    /// Builds the ledgers anew at an old version, from the commands that they have accepted. Those that the version
+    /// lacks are left out. [`Self::upgrade`] then gives the state that an earlier release would have left. Messages
+    /// between shards are replayed as they were, so orders should be local.
     pub fn replay_at(&self, version: u16) {
         let accepted = std::mem::take(&mut self.lock().accepted);
         for shard in self.router().expect("a cluster").shards() {
@@ -314,7 +314,8 @@ impl LocalBackend {
         }
     }
 
-    /// From now on, the replica of this shard is that of a node that was just added, until [`LocalBackend::has_caught_up`].
+    /// From now on, the replica of this shard is that of a node that was just added, until
+    /// [`LocalBackend::has_caught_up`].
     pub fn join_anew(&self, shard: ShardId) {
         let mut lagging = self.lagging.lock().expect("no panics under the lock");
         lagging.insert(shard, (Ledger::new(shard), 0, 0));

@@ -1,4 +1,5 @@
-//! A service that recognizes people by answers that begin with `person`, each once, and cannot be reached for `unreachable`.
+//! A service that recognizes people by answers that begin with `person`, each once, and cannot be reached for
+//! `unreachable`.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};

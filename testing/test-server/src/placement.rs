@@ -41,13 +41,15 @@ impl Placement {
         self.server_at(catalogue::version::NEWEST).await
     }
 
-    /// With [`catalogue::version::PREVIOUS`], a server during a rolling upgrade, which [`LocalBackend::upgrade`] finishes.
+    /// With [`catalogue::version::PREVIOUS`], a server during a rolling upgrade, which [`LocalBackend::upgrade`]
+    /// finishes.
     pub async fn server_at(self, version: u16) -> TestServer {
         let backend = LocalBackend::at_version(SHARDS, version).placed(self);
         TestServer::with_backend(backend, |_| ()).await
     }
 
-    /// Sets `spread` in the request for an event. A shard that would have no section gets one with a single blocked seat.
+    /// Sets `spread` in the request for an event. A shard that would have no section gets one with a single blocked
+    /// seat.
     pub fn apply(self, event: &mut Value) {
         let shards = match self {
             Self::OneShard => 1,
@@ -68,7 +70,8 @@ impl Placement {
     }
 }
 
-/// Changes the claims for which `shard` is the registrar, as if each claimant had first tried a section of another shard.
+/// Changes the claims for which `shard` is the registrar, as if each claimant had first tried a section of another
+/// shard.
 pub(super) fn divert_claims(plan: &EventPlan, shard: ShardId, claims: &mut [(Claimant, ShardId)]) {
     for (claimant, wanted) in claims {
         if registrar(plan, *claimant) == shard {

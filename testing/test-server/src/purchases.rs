@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 use super::server::{Answer, TestServer};
 
 impl TestServer {
-    /// Holds places for the buyer with this token, and returns the order. `wanted` is a list of seat ids, or the fields of the
-    /// request without `event_id`, such as those of [`best`].
+    /// Holds places for the buyer with this token, and returns the order. `wanted` is a list of seat ids, or the fields
+    /// of the request without `event_id`, such as those of [`best`].
     pub async fn reserve(&self, event: &str, buyer: &str, wanted: impl Serialize) -> String {
         order_path(&self.try_reserve(event, buyer, wanted).await.expect(201))
     }

@@ -91,8 +91,8 @@ impl Answer {
     }
 }
 
-/// Asserts that scripts of other origins see each header that concerns them. Browsers show them those of the Fetch standard's
-/// CORS-safelisted response-header names and the listed ones.
+/// Asserts that scripts of other origins see each header that concerns them. Browsers show them those of the Fetch
+/// standard's CORS-safelisted response-header names and the listed ones.
 fn assert_pages_can_read(headers: &HeaderMap) {
     const ALWAYS_VISIBLE: [&str; 7] = [
         "cache-control",
@@ -124,8 +124,8 @@ fn assert_pages_can_read(headers: &HeaderMap) {
     }
 }
 
-/// By default nginx reads 4 kB of a response's head, and counts more as a failure of the node. The HTTP server adds the status
-/// line, the date and the length.
+/// By default nginx reads 4 kB of a response's head, and counts more as a failure of the node. The HTTP server adds the
+/// status line, the date and the length.
 #[track_caller]
 pub fn assert_headers_fit(headers: &HeaderMap) {
     let lines = headers.iter();

@@ -1,5 +1,5 @@
-//! The part of Stripe's API that the stand-in has. The contract test of `payments` checks every row against the types of
-//! Stripe's client.
+//! The part of Stripe's API that the stand-in has. The contract test of `payments` checks every row against the types
+//! of Stripe's client.
 
 use serde_json::Value;
 

@@ -68,8 +68,8 @@ impl Account {
         .answer()
     }
 
-    /// An error of Stripe's own, which is stored under the call's key like any other answer. The call is carried out before
-    /// if `is_done`.
+    /// An error of Stripe's own, which is stored under the call's key like any other answer. The call is carried out
+    /// before if `is_done`.
     pub fn answer_with_error(&mut self, call: &Call, is_done: bool) -> Answer {
         let key = call.header("idempotency-key");
         if self.stored.contains_key(key) {

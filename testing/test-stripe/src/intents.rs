@@ -1,4 +1,5 @@
-//! PaymentIntents: a buyer's payment, from its creation to its end (<https://docs.stripe.com/payments/paymentintents/lifecycle>).
+//! PaymentIntents: a buyer's payment, from its creation to its end
+//! (<https://docs.stripe.com/payments/paymentintents/lifecycle>).
 
 use serde_json::{Map, Value, json};
 

@@ -1,12 +1,12 @@
 //! A stand-in of Stripe for tests.
 //!
-//! It answers as Stripe documents it for the API versions since `2026-09-30.endive`, and refuses what they refuse: unknown
-//! and removed parameters, wrong amounts, used tokens, calls that a state does not allow, keys without a right, too many
-//! calls. It reads only the parameters in [`ENDPOINTS`]. The contract test of `payments` checks that table, and the answers
-//! of the stand-in, against the types of Stripe's own client.
+//! It answers as Stripe documents it for the API versions since `2026-09-30.endive`, and refuses what they refuse:
+//! unknown and removed parameters, wrong amounts, used tokens, calls that a state does not allow, keys without a right,
+//! too many calls. It reads only the parameters in [`ENDPOINTS`]. The contract test of `payments` checks that table,
+//! and the answers of the stand-in, against the types of Stripe's own client.
 //!
-//! - [`Account`] is the model of an account: no I/O, no clock. Tests also use it to act as buyers, as banks, and as people
-//!   in Stripe's dashboard.
+//! - [`Account`] is the model of an account: no I/O, no clock. Tests also use it to act as buyers, as banks, and as
+//!   people in Stripe's dashboard.
 //! - [`Server`] offers an account over HTTP on the loopback interface, and sends its webhooks.
 //!
 //! Recorded answers would repeat the gateway's own assumptions. stripe-mock has no memory, so nothing can be declined,

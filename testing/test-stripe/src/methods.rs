@@ -16,7 +16,8 @@ pub enum Behaviour {
     DecidedLater,
     /// Refunds are `pending` at first.
     RefundsArePending,
-    /// Refunds are `succeeded` at first, and [`Account::settle_refunds`](crate::Account::settle_refunds) makes them `failed`.
+    /// Refunds are `succeeded` at first, and [`Account::settle_refunds`](crate::Account::settle_refunds) makes them
+    /// `failed`.
     RefundsFail,
 }
 

@@ -1,5 +1,5 @@
-//! The stand-in against what Stripe's documentation says: each refusal with its error code, and a payment's way through its
-//! states and events.
+//! The stand-in against what Stripe's documentation says: each refusal with its error code, and a payment's way through
+//! its states and events.
 
 use serde_json::{Value, json};
 use test_stripe::{Account, Behaviour, Call};

@@ -123,13 +123,15 @@ fn enforced_rules(shop: &Shop, event: &EventView, order: Option<&OrderView>, lan
     said
 }
 
-/// The terms of an event that is protected against resale. The checkout shows them beside the names, because it folds a long policy.
+/// The terms of an event that is protected against resale. The checkout shows them beside the names, because it folds a
+/// long policy.
 pub fn protection_terms(event: &EventView, language: Language) -> Option<&'static str> {
     let is_protected = event.about.resale_protection == Some(true);
     is_protected.then(|| RuleTexts::of(language).protected)
 }
 
-/// The [`protection_terms`] for an order. The after-sale rules follow if one of its tickets can be neither transferred nor resold.
+/// The [`protection_terms`] for an order. The after-sale rules follow if one of its tickets can be neither transferred
+/// nor resold.
 pub fn checkout_terms(shop: &Shop, event: &EventView, order: &OrderView, language: Language) -> Option<String> {
     let mut said = vec![protection_terms(event, language)?.to_owned()];
     let sections = admissions(event, Some(order));

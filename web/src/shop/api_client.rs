@@ -1,7 +1,7 @@
 //! Transport of the typed client ([`api_types::client`]) to the API's router in this process.
 //!
-//! Every change, and everything that depends on the visitor, goes through it. Access rules, load shedding, idempotency and refusals
-//! are therefore the same for a page and for a program that uses the API.
+//! Every change, and everything that depends on the visitor, goes through it. Access rules, load shedding, idempotency
+//! and refusals are therefore the same for a page and for a program that uses the API.
 
 use std::any::Any;
 use std::sync::Arc;
@@ -119,15 +119,16 @@ impl ApiClient {
     }
 }
 
-/// A copy of the event that the API has attached to its response, if `T` is an event. Parsing a stadium costs more than the rest of
-/// its page. Responses of other nodes have none attached.
+/// A copy of the event that the API has attached to its response, if `T` is an event. Parsing a stadium costs more than
+/// the rest of its page. Responses of other nodes have none attached.
 fn shared_event<T: 'static>(head: &Parts) -> Option<T> {
     let shared = head.extensions.get::<Arc<EventView>>()?;
     let event: &mut dyn Any = &mut Some(EventView::clone(shared));
     event.downcast_mut::<Option<T>>()?.take()
 }
 
-/// Turns the organizer's texts in an answer into the reader's language. The API's answers, and so its caches, are the same for all.
+/// Turns the organizer's texts in an answer into the reader's language. The API's answers, and so its caches, are the
+/// same for all.
 fn translate(answer: &mut dyn Any, language: Language) {
     if let Some(event) = answer.downcast_mut::<EventView>() {
         event.translate(language);

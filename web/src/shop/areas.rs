@@ -1,6 +1,7 @@
 //! Areas as buyers see them: which ones are listed, with which tier, and under which name (ADR 0137).
 //!
-//! Pages get the view of an event with all areas and all tiers, so pages for buyers must not list its sections unfiltered.
+//! Pages get the view of an event with all areas and all tiers, so pages for buyers must not list its sections
+//! unfiltered.
 
 use api_types::events::{Area, AreaKind, Audience, EventView, SalePeriod, SaleState, SectionView};
 use api_types::orders::OrderView;

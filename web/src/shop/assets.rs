@@ -170,7 +170,8 @@ pub fn url(name: &str) -> String {
     format!("/assets/{}/{name}", *HASH)
 }
 
-/// The path of the stylesheet with a house's colour. It begins like that of other files, so that phones keep it with tickets.
+/// The path of the stylesheet with a house's colour. It begins like that of other files, so that phones keep it with
+/// tickets.
 pub const COLOUR_ROUTE: &str = "/assets/colour/{name}";
 
 /// The address of the stylesheet with this colour.
@@ -211,8 +212,8 @@ fn has_code_behind(line: &[u8]) -> bool {
     end.is_some_and(|end| end + 2 < line.len())
 }
 
-/// A script or stylesheet without indentation and comment lines, which are a sixth of what a phone would load. No text in a
-/// script has several lines.
+/// A script or stylesheet without indentation and comment lines, which are a sixth of what a phone would load. No text
+/// in a script has several lines.
 pub fn without_comments(bytes: &[u8]) -> Vec<u8> {
     let mut is_comment = false;
     let mut code = Vec::with_capacity(bytes.len());

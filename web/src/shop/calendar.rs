@@ -1,6 +1,7 @@
 //! The calendar beside the events: months with a sign on each day that has an event.
 //!
-//! A day's sign is that of a seat on the map: a disc for tickets, a dashed ring before the sale, a small ring when they are gone.
+//! A day's sign is that of a seat on the map: a disc for tickets, a dashed ring before the sale, a small ring when they
+//! are gone.
 
 use std::collections::BTreeMap;
 

@@ -1,7 +1,7 @@
 //! Compression of pages and files (gzip).
 //!
-//! The page of a theatre's seats has 100 kB, and 8 kB compressed. Pages with secrets are not compressed: their size would tell a
-//! listener something about the secrets (BREACH attack).
+//! The page of a theatre's seats has 100 kB, and 8 kB compressed. Pages with secrets are not compressed: their size
+//! would tell a listener something about the secrets (BREACH attack).
 
 use api::gzip::is_accepted;
 use axum::extract::Request;

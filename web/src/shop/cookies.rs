@@ -1,8 +1,8 @@
 //! Reading and writing cookies.
 //!
-//! With an https address, names begin with `__Host-`: browsers then accept the cookie only over TLS, for this host alone
-//! and without a `Domain`, so no other subdomain can set it. Over plain http, as in development, browsers would refuse
-//! both that prefix and `Secure`.
+//! With an https address, names begin with `__Host-`: browsers then accept the cookie only over TLS, for this host
+//! alone and without a `Domain`, so no other subdomain can set it. Over plain http, as in development, browsers would
+//! refuse both that prefix and `Secure`.
 
 use http::{HeaderMap, HeaderValue, header};
 
@@ -36,8 +36,8 @@ impl Cookies {
         own.map(|(_, value)| value).collect()
     }
 
-    /// The `Set-Cookie` header that stores `value` for `max_age_s` seconds; 0 removes the cookie. The cookie is invisible
-    /// to scripts, and absent from requests that other sites send.
+    /// The `Set-Cookie` header that stores `value` for `max_age_s` seconds; 0 removes the cookie. The cookie is
+    /// invisible to scripts, and absent from requests that other sites send.
     ///
     /// Values consist of letters, digits, `-`, `_` and `.`. `None` for any other value, and above [`VALUE_BYTES_MAX`].
     pub fn write(self, name: &str, value: &str, max_age_s: u64) -> Option<HeaderValue> {

@@ -1,8 +1,10 @@
-//! Events on other websites: a link to the shop that says "sold out" or "from 18:00", and an organizer's events as a list.
+//! Events on other websites: a link to the shop that says "sold out" or "from 18:00", and an organizer's events as a
+//! list.
 //!
-//! The other site contains a link, which works alone, and `/embed.js` (`web/assets/shop/embed.js`), which asks here what is behind
-//! the link. That script's address and the attribute `data-usher` never change, because they are in pages that are no longer maintained.
-//! These answers are the same for all visitors, set no cookies and may be read by every site.
+//! The other site contains a link, which works alone, and `/embed.js` (`web/assets/shop/embed.js`), which asks here
+//! what is behind the link. That script's address and the attribute `data-usher` never change, because they are in
+//! pages that are no longer maintained. These answers are the same for all visitors, set no cookies and may be read by
+//! every site.
 
 use api_types::client::calls;
 use api_types::events::{EventSummary, ListQuery, SaleState};

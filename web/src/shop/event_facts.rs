@@ -1,5 +1,5 @@
-//! Name, time and place of an event. If one was changed, it stands beside what applied before: people have planned with that, and
-//! have it in their calendar.
+//! Name, time and place of an event. If one was changed, it stands beside what applied before: people have planned with
+//! that, and have it in their calendar.
 
 use api_types::events::{AreaKind, Day, EventView};
 use api_types::tickets::TicketView;

@@ -9,8 +9,8 @@ use serde::de::DeserializeOwned;
 use super::slugs::EVENT_HEADER;
 use super::visitor::{Failure, Form, Visitor};
 
-/// The id in a path, in the form in which the API writes it. Below `/e/`, a slug stands for its event's id. Anything else is
-/// answered like an unknown path.
+/// The id in a path, in the form in which the API writes it. Below `/e/`, a slug stands for its event's id. Anything
+/// else is answered like an unknown path.
 pub struct Id(pub String);
 
 impl FromRequestParts<()> for Id {

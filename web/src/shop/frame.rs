@@ -41,8 +41,8 @@ pub struct Frame {
     pub is_organizer: bool,
     /// Titles and addresses of what the shop says about itself.
     pub legal: Vec<(&'static str, String)>,
-    /// A name for the person that says nothing about them. Phones keep tickets under it. Empty without a session; `None` if
-    /// that cannot be said now.
+    /// A name for the person that says nothing about them. Phones keep tickets under it. Empty without a session;
+    /// `None` if that cannot be said now.
     pub person: Option<String>,
     /// When a phone has begun to keep this page.
     pub kept_since: Option<Time>,
@@ -71,7 +71,8 @@ pub struct Refresh {
     pub also_with_scripts: bool,
 }
 
-/// The class of a logo whose outline has the colour `logo_colour`, on the background `ground`. Empty if it needs no backing there.
+/// The class of a logo whose outline has the colour `logo_colour`, on the background `ground`. Empty if it needs no
+/// backing there.
 pub fn backing_class(logo_colour: &str, ground: Colour) -> &'static str {
     match Colour::parse(logo_colour).and_then(|it| it.backing_on(ground)) {
         Some(Colour::WHITE) => "on-white",
@@ -97,7 +98,8 @@ impl Frame {
         name.chars().count() > 50 || longest > Some(14)
     }
 
-    /// The page is about an event. It gets the brand of its house if the URL has not decided that, as for an archived order.
+    /// The page is about an event. It gets the brand of its house if the URL has not decided that, as for an archived
+    /// order.
     pub fn of_event(mut self, shop: &Shop, event: &EventView) -> Self {
         self.is_unlisted = !event.is_listed();
         let house = text::parse_event(&event.event_id).and_then(|id| shop.state.organizer_of(id));

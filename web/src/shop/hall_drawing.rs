@@ -1,5 +1,5 @@
-//! `GET /hall/{chart}.svg`: a hall as a picture, which needs no script. With `seat` it shows the way from the door to that seat,
-//! in white on the colour of the ticket, and with `found` some seats in the hall.
+//! `GET /hall/{chart}.svg`: a hall as a picture, which needs no script. With `seat` it shows the way from the door to
+//! that seat, in white on the colour of the ticket, and with `found` some seats in the hall.
 //!
 //! A hall plan never changes, so neither does its picture.
 
@@ -123,8 +123,8 @@ pub fn outline(points: &[Point]) -> String {
     path + "z"
 }
 
-/// The outline of a block in a picture of this size, without corners that cannot be seen (Reumann and Witkam, 1974). A block's outline
-/// follows every chair, which is nine tenths of a stadium's picture.
+/// The outline of a block in a picture of this size, without corners that cannot be seen (Reumann and Witkam, 1974). A
+/// block's outline follows every chair, which is nine tenths of a stadium's picture.
 pub fn block_outline(mut points: &[Point], size: Point) -> String {
     let tolerance = f64::from(size.x.max(size.y)) / STEPS_PER_SIDE;
     let minus = |a: Point, b: Point| [f64::from(a.x - b.x), f64::from(a.y - b.y)];
@@ -166,7 +166,8 @@ struct DoorName<'a> {
     size: i32,
 }
 
-/// Names the door through which people reach a section. `frame` is the left and top end of the picture, its width and its height.
+/// Names the door through which people reach a section. `frame` is the left and top end of the picture, its width and
+/// its height.
 pub fn door_name(hall: &Hall, section: &Section, way: &[Point], frame: [i32; 4]) -> String {
     let entrance = hall.block_of(section).entrance.as_ref();
     let (Some(name), [start, next, ..]) = (entrance, way) else {

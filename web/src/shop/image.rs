@@ -1,4 +1,5 @@
-//! The addresses of pictures in pages. Pages show reduced copies of uploaded pictures, and the browser chooses their size.
+//! The addresses of pictures in pages. Pages show reduced copies of uploaded pictures, and the browser chooses their
+//! size.
 
 use api_types::client::calls;
 use api_types::halls::PictureSize;

@@ -1,7 +1,7 @@
 //! The parts of the layout that are the same for all pages.
 //!
-//! askama copies a template into each one that extends it, and about a hundred pages extend the layout. These parts are templates
-//! of their own, so that their code exists once.
+//! askama copies a template into each one that extends it, and about a hundred pages extend the layout. These parts are
+//! templates of their own, so that their code exists once.
 
 use std::fmt::Display;
 

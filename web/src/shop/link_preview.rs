@@ -20,7 +20,8 @@ const ASPECT_MAX: usize = 4;
 
 pub struct LinkPicture {
     pub url: String,
-    /// The media type, and the width and height in pixels. `None` for a reduced copy, which is made only when it is requested.
+    /// The media type, and the width and height in pixels. `None` for a reduced copy, which is made only when it is
+    /// requested.
     pub format: Option<(&'static str, usize, usize)>,
 }
 

@@ -1,19 +1,21 @@
 //! The shop's pages for buyers, rendered on the server.
 //!
-//! The pages are a client of the public HTTP API ([`api_client`]) and contain no rules of the sale. Everything up to the
-//! payment works without scripts: a form is sent with POST and answered with a redirect (status 303). Each form has an
-//! idempotency key, so that a double click or the back button repeats the first order instead of making another one.
+//! The pages are a client of the public HTTP API ([`api_client`]) and contain no rules of the sale. Everything up to
+//! the payment works without scripts: a form is sent with POST and answered with a redirect (status 303). Each form has
+//! an idempotency key, so that a double click or the back button repeats the first order instead of making another one.
 //! Scripts add a countdown, live changes and polling.
 //!
-//! Requests and answers are the types of [`api_types`], so a renamed field is a compile error here. Pages use the services'
-//! context directly only for what has no route or is the same for every visitor:
+//! Requests and answers are the types of [`api_types`], so a renamed field is a compile error here. Pages use the
+//! services' context directly only for what has no route or is the same for every visitor:
 //!
 //! - the clock, random bytes and settings;
-//! - parsed hall plans, the sizes of pictures, the event that a ticket code or a slug names, and whether an id is that of a sale phase;
+//! - parsed hall plans, the sizes of pictures, the event that a ticket code or a slug names, and whether an id is that
+//!   of a sale phase;
 //! - the brand of a page;
 //! - the payment provider's form and methods, and whether wallets are configured;
 //! - a member's house, event and rights, for the navigation of the back office;
-//! - the admission of a form before it is read: its sender's right, and the node's budget for request bodies (ADR 0126);
+//! - the admission of a form before it is read: its sender's right, and the node's budget for request bodies (ADR
+//!   0126);
 //! - the sealed email address in a sign-in link, and the house to whose domain a payment returns;
 //! - the start of a session after a sign-in at an identity provider, which is the only change that bypasses the API.
 //!
@@ -96,8 +98,8 @@ pub use self::visitor::{Failure, Form, Visitor};
 /// Settings of the pages.
 #[derive(Clone, Debug)]
 pub struct ShopConfig {
-    /// The address that buyers use, without a path, as in `https://tickets.example`. With https, sessions are restricted
-    /// to TLS. `None` in development.
+    /// The address that buyers use, without a path, as in `https://tickets.example`. With https, sessions are
+    /// restricted to TLS. `None` in development.
     pub public_url: Option<String>,
     /// Whether the node itself encrypts its connections. Sessions are restricted to TLS then as well.
     pub has_tls: bool,

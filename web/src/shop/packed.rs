@@ -1,4 +1,5 @@
-//! Values as text for a cookie or an address: JSON in base64, compressed if it is long. A list of seats shrinks to a few bytes for each.
+//! Values as text for a cookie or an address: JSON in base64, compressed if it is long. A list of seats shrinks to a
+//! few bytes for each.
 
 use std::io::Read;
 

@@ -1,5 +1,5 @@
-//! The payment provider's module for the checkout page. It belongs to the provider's gateway, so a new provider needs no
-//! change here.
+//! The payment provider's module for the checkout page. It belongs to the provider's gateway, so a new provider needs
+//! no change here.
 
 use api_types::events::EventView;
 use axum::extract::{Path, State};

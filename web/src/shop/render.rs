@@ -16,7 +16,8 @@ pub fn html(page: &impl Template) -> Response {
     }
 }
 
-/// Like [`html`], for pages about one person or with a clock: nothing stores them, and the back button loads them again.
+/// Like [`html`], for pages about one person or with a clock: nothing stores them, and the back button loads them
+/// again.
 pub fn private_html(page: &impl Template) -> Response {
     let mut response = html(page);
     let headers = response.headers_mut();

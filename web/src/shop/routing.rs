@@ -1,9 +1,10 @@
 //! Route table of pages, and the signature of their handlers.
 //!
-//! A handler is an `async fn` that takes `&Visitor` and up to three extractors, and returns a [`PageResult`]. The extractors run in
-//! the order of the parameters, after the checks of the visitor's middleware.
+//! A handler is an `async fn` that takes `&Visitor` and up to three extractors, and returns a [`PageResult`]. The
+//! extractors run in the order of the parameters, after the checks of the visitor's middleware.
 //!
-//! Handlers are boxed before axum gets them. Otherwise its services and futures would be compiled once for each handler.
+//! Handlers are boxed before axum gets them. Otherwise its services and futures would be compiled once for each
+//! handler.
 
 use std::sync::Arc;
 

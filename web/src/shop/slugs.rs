@@ -1,7 +1,7 @@
 //! Look-up of the event that a slug in a page's path names.
 //!
-//! A front has only the slugs of the events of which it has a view. It forwards a request with another slug, finds the event's id in
-//! the response, and asks for its view. Later requests then need no core node.
+//! A front has only the slugs of the events of which it has a view. It forwards a request with another slug, finds the
+//! event's id in the response, and asks for its view. Later requests then need no core node.
 
 use base::SaleContext;
 use base::config::domains::Domain;

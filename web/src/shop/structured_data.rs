@@ -77,7 +77,8 @@ fn description(language: Language, event: &EventView, words: Option<&str>, when:
     }
 }
 
-/// The event as <https://schema.org/Event>, with the properties that Google documents for events. What is not known is left out.
+/// The event as <https://schema.org/Event>, with the properties that Google documents for events. What is not known is
+/// left out.
 fn json_ld(event: &EventView, words: Option<&str>, url: &str, image: &str) -> Option<Value> {
     let about = &event.about;
     let zone = about.time_zone.as_deref().unwrap_or_default();

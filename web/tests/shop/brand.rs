@@ -1,4 +1,5 @@
-//! Goal: a buyer sees one house's brand from its list of events to the emails, at the operator's domain and at the house's own.
+//! Goal: a buyer sees one house's brand from its list of events to the emails, at the operator's domain and at the
+//! house's own.
 
 use std::sync::Arc;
 

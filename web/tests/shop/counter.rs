@@ -236,7 +236,8 @@ async fn a_till_is_counted_and_closed(placement: Placement) {
 }
 
 in_both_placements!(particular_seats_are_sold_and_taken_back);
-/// A new clerk found the seats on the map, and no way to sell them; and was not told to hand over the money of a refund.
+/// A new clerk found the seats on the map, and no way to sell them; and was not told to hand over the money of a
+/// refund.
 async fn particular_seats_are_sold_and_taken_back(placement: Placement) {
     let server = placement.server().await;
     let (mut olga, path) = counter(&server).await;

@@ -1,4 +1,5 @@
-//! Tests of the pages before the choice of seats: the list of events, an event, and the shop's information about itself.
+//! Tests of the pages before the choice of seats: the list of events, an event, and the shop's information about
+//! itself.
 
 use std::sync::Arc;
 

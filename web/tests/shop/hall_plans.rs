@@ -1,7 +1,7 @@
 //! Goal: a plan goes through the editor and back without losing a seat, a label, a category or a position.
 //!
-//! Method: the editor's model runs in node. It reads and writes the plans of this project, once untouched and once with every thing
-//! edited, and all chairs are compared. `HALL_PLANS` names a folder with further plans in any format.
+//! Method: the editor's model runs in node. It reads and writes the plans of this project, once untouched and once with
+//! every thing edited, and all chairs are compared. `HALL_PLANS` names a folder with further plans in any format.
 
 use std::collections::BTreeSet;
 use std::path::Path;

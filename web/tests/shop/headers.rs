@@ -161,7 +161,8 @@ async fn caches_keep_compressed_pictures_apart() {
     assert_eq!(picture.header("vary"), "Accept-Encoding");
 }
 
-/// Browsers send no cookies with a form of another site, and Apple's answer is one. The redirect makes it a request with cookies.
+/// Browsers send no cookies with a form of another site, and Apple's answer is one. The redirect makes it a request
+/// with cookies.
 #[tokio::test]
 async fn a_provider_can_answer_with_a_form() {
     let server = TestServer::start().await;

@@ -1,4 +1,5 @@
-//! Names and questions for each ticket: the organizer writes them down, buyers answer before they pay, and nothing typed is lost.
+//! Names and questions for each ticket: the organizer writes them down, buyers answer before they pay, and nothing
+//! typed is lost.
 
 use test_server::TestServer;
 

@@ -1,4 +1,5 @@
-//! A theatre puts its own name on its pages and shares the work, without scripts. Whatever is refused stays in the form.
+//! A theatre puts its own name on its pages and shares the work, without scripts. Whatever is refused stays in the
+//! form.
 
 use serde_json::json;
 use test_server::TestServer;

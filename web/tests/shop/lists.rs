@@ -1,4 +1,5 @@
-//! A ticket office looks at its lists, prints the one for the door, and writes to everybody who has a ticket, without scripts.
+//! A ticket office looks at its lists, prints the one for the door, and writes to everybody who has a ticket, without
+//! scripts.
 
 use test_server::TestServer;
 

@@ -1,7 +1,7 @@
 //! Goal: a person buys tickets in a browser without scripts, and no click, reload or refusal costs money or seats.
 //!
-//! Method: pages are requested from the router, and their forms are sent as a browser would. The API behind them runs on
-//! real ledgers with a clock that tests can move.
+//! Method: pages are requested from the router, and their forms are sent as a browser would. The API behind them runs
+//! on real ledgers with a clock that tests can move.
 
 mod api_paths;
 mod archive;

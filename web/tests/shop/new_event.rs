@@ -1,5 +1,5 @@
-//! The first step of a new event leads to a sale for each of its four kinds, without scripts. Mistakes and repetitions lose nothing, and
-//! create nothing twice.
+//! The first step of a new event leads to a sale for each of its four kinds, without scripts. Mistakes and repetitions
+//! lose nothing, and create nothing twice.
 
 use catalogue::backend::Backend;
 use serde_json::{Value, json};

@@ -1,4 +1,5 @@
-//! Ordinary actions of organizers lose nothing: Enter in a form, a name without an address, a free ticket type, another date, long texts.
+//! Ordinary actions of organizers lose nothing: Enter in a form, a name without an address, a free ticket type, another
+//! date, long texts.
 
 use back_office::office::cancelled::record_cancelled_reservation;
 use catalogue::backend::Backend;

@@ -1,4 +1,5 @@
-//! An organizer writes an event down, looks it over and publishes it, without scripts. Whatever is refused stays in the form.
+//! An organizer writes an event down, looks it over and publishes it, without scripts. Whatever is refused stays in the
+//! form.
 
 use api_types::drafts::DraftView;
 use axum::body::Body;

@@ -14,7 +14,8 @@ use crate::names::printed;
 use crate::shop;
 use crate::signin::code;
 
-/// Runs the module that it reads in a browser that prefers each of the languages, and prints the prices that the module writes.
+/// Runs the module that it reads in a browser that prefers each of the languages, and prints the prices that the module
+/// writes.
 const BROWSER: &str = r#"
 import { readFileSync } from "node:fs";
 const module = readFileSync(0, "utf8");

@@ -1,6 +1,8 @@
-//! Goal: organizers see and exempt the large email domains of a waiting room, and buyers learn what their domain means for the draw.
+//! Goal: organizers see and exempt the large email domains of a waiting room, and buyers learn what their domain means
+//! for the draw.
 //!
-//! Method: people sign in with addresses and join in browsers without scripts. The scripts that check a draw run in node.
+//! Method: people sign in with addresses and join in browsers without scripts. The scripts that check a draw run in
+//! node.
 
 use std::process::Command;
 

@@ -1,4 +1,5 @@
-//! The defaults and the switch against resellers: four tickets per person with a waiting room, and "Protect against resale".
+//! The defaults and the switch against resellers: four tickets per person with a waiting room, and "Protect against
+//! resale".
 
 use catalogue::backend::Backend;
 use serde_json::json;

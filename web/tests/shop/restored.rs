@@ -1,5 +1,5 @@
-//! A shop is restored from a backup. Its admin sees what was lost, decides about orders and resumes it; all others see only that it is
-//! closed.
+//! A shop is restored from a backup. Its admin sees what was lost, decides about orders and resumes it; all others see
+//! only that it is closed.
 
 use std::sync::{Arc, Mutex};
 use std::time::Duration;

@@ -1,4 +1,5 @@
-//! An order looks like a reseller's. Its tickets come later, which the buyer's page says in friendly words, and then they are released.
+//! An order looks like a reseller's. Its tickets come later, which the buyer's page says in friendly words, and then
+//! they are released.
 
 use catalogue::text;
 use ledger::Timestamp;

@@ -1,4 +1,5 @@
-//! An event with one standing ticket type is bought from its own page, without scripts. All other events keep their page for choosing.
+//! An event with one standing ticket type is bought from its own page, without scripts. All other events keep their
+//! page for choosing.
 
 use std::sync::Arc;
 

@@ -21,8 +21,9 @@ use crate::receipts::SELLER;
 use crate::reservations::{id, reserve};
 use crate::{signed_in, theatre};
 
-/// The forms with entry fields that lack `data-edit`, by their template. They create something, confirm an action, or set one value.
-/// A form that edits several stored values belongs into [`every_form_keeps_what_a_colleague_has_saved_meanwhile`] instead.
+/// The forms with entry fields that lack `data-edit`, by their template. They create something, confirm an action, or
+/// set one value. A form that edits several stored values belongs into
+/// [`every_form_keeps_what_a_colleague_has_saved_meanwhile`] instead.
 const OTHER_FORMS: &[(&str, usize)] = &[
     ("organizer/bank.html", 2),
     ("organizer/bank_columns.html", 1),

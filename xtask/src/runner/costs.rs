@@ -1,7 +1,7 @@
 //! CPU time of the parts of `cargo xtask test`, beside recorded figures.
 //!
-//! Hosts differ in speed, and a shared one varies by a factor of two within an hour. A part's time is therefore divided by that of a
-//! fixed calculation, which is sampled while the part runs. The ratios are printed, and never fail a run.
+//! Hosts differ in speed, and a shared one varies by a factor of two within an hour. A part's time is therefore divided
+//! by that of a fixed calculation, which is sampled while the part runs. The ratios are printed, and never fail a run.
 //!
 //! A commit that changes a ratio by more than a tenth records it again, from `.ci/run` with an empty cache.
 
@@ -30,8 +30,8 @@ pub enum Part {
 }
 
 impl Part {
-    /// The part's name, and its recorded ratio. Builds are recorded with an empty cache. A commit that changes a ratio by more than
-    /// a tenth records the new one here.
+    /// The part's name, and its recorded ratio. Builds are recorded with an empty cache. A commit that changes a ratio
+    /// by more than a tenth records the new one here.
     fn recorded(self) -> (&'static str, f64) {
         match self {
             Self::Build => ("build of the program and the tests", 6_500.0),
@@ -104,7 +104,8 @@ fn sample_until(ended: &Receiver<()>) -> Result<f64, String> {
     }
 }
 
-/// Allocates, compares and follows pointers, as the compiler and the tests do. A change invalidates the recorded figures.
+/// Allocates, compares and follows pointers, as the compiler and the tests do. A change invalidates the recorded
+/// figures.
 fn round() -> usize {
     let keys = (0..10_000_u64).map(|number| number.wrapping_mul(0x9e37_79b9_7f4a_7c15));
     let mut texts = BTreeMap::new();

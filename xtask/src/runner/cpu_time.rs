@@ -1,8 +1,8 @@
 //! CPU time of each test, with its child processes.
 //!
-//! nextest starts every test through the hidden command `xtask cpu-time`, which appends a line to a file when the test has ended.
-//! The kernel counts a process only for an ancestor that waits for it. On Linux, the command therefore adopts the processes that a
-//! test kills without waiting, such as nodes and browsers.
+//! nextest starts every test through the hidden command `xtask cpu-time`, which appends a line to a file when the test
+//! has ended. The kernel counts a process only for an ancestor that waits for it. On Linux, the command therefore
+//! adopts the processes that a test kills without waiting, such as nodes and browsers.
 //!
 //! The time of a test that installs a program includes that. After each tier, the 30 largest tests are printed;
 //! `target/cpu-times` and `target/cpu-times-long` have all.
@@ -43,7 +43,8 @@ pub struct Args {
 
 /// Cargo's setting by which tests append their times to a file in `folder`.
 pub(super) fn runner_setting(folder: &RunFolder) -> Result<String, String> {
-    // Not `current_exe`, whose file the build may have replaced. A link, because another build can do so while tests are starting.
+    // Not `current_exe`, whose file the build may have replaced. A link, because another build can do so while tests
+    // are starting.
     let program = PathBuf::from(std::env::args_os().next().unwrap_or_default());
     let link = folder.file("xtask");
     let linked = std::fs::hard_link(&program, &link);
@@ -56,7 +57,8 @@ pub(super) fn runner_setting(folder: &RunFolder) -> Result<String, String> {
     Ok(format!("target.'cfg(all())'.runner={}", serde_json::json!(words)))
 }
 
-/// Runs a test program, and ends this process with its exit code, or with 128 plus the number of the signal that has ended it.
+/// Runs a test program, and ends this process with its exit code, or with 128 plus the number of the signal that has
+/// ended it.
 pub fn run(args: &Args) -> Result<(), String> {
     #[cfg(target_os = "linux")]
     nix::sys::prctl::set_child_subreaper(true).map_err(|error| format!("prctl: {error}"))?;

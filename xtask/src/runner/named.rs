@@ -7,8 +7,8 @@ use super::folder::{RunFolder, SKIPPED};
 use crate::run::follow;
 use crate::shared_build::{Packages, shared_cargo};
 
-/// Runs the tests with these full `names` in the build of `cargo xtask test`, and shows their output. `target` is cargo's option
-/// for the programs that contain them.
+/// Runs the tests with these full `names` in the build of `cargo xtask test`, and shows their output. `target` is
+/// cargo's option for the programs that contain them.
 ///
 /// # Errors
 /// If one of them fails, does not exist, or lacks a program that it needs.

@@ -43,8 +43,8 @@ impl Selection<'_> {
         }
     }
 
-    /// Runs the tests. Prints their CPU time with that of the `largest` ones, and one line with their numbers. The times of all are
-    /// written to `times_file`.
+    /// Runs the tests. Prints their CPU time with that of the `largest` ones, and one line with their numbers. The
+    /// times of all are written to `times_file`.
     ///
     /// # Errors
     /// If a test fails, or none is selected.
@@ -104,8 +104,8 @@ impl Selection<'_> {
     }
 }
 
-/// The path on which cargo finds `cargo-nextest`, which runs the tests of all programs side by side. It is installed below the
-/// build directory if it is missing.
+/// The path on which cargo finds `cargo-nextest`, which runs the tests of all programs side by side. It is installed
+/// below the build directory if it is missing.
 fn path_with_runner() -> Result<OsString, String> {
     let path = std::env::var_os("PATH").unwrap_or_default();
     let is_installed = said(Command::new("cargo-nextest").arg("--version")).is_ok();
@@ -119,7 +119,8 @@ fn path_with_runner() -> Result<OsString, String> {
     std::env::join_paths(folders).map_err(|error| error.to_string())
 }
 
-/// Run, passed and skipped tests of a line such as `Summary [ 61.2s] 10 tests run: 8 passed (1 slow), 2 failed, 1 skipped`.
+/// Run, passed and skipped tests of a line such as
+/// `Summary [ 61.2s] 10 tests run: 8 passed (1 slow), 2 failed, 1 skipped`.
 fn summary(line: &str) -> Option<[u64; 3]> {
     let (_, line) = line.trim_start().strip_prefix("Summary [")?.split_once("] ")?;
     let (run, counts) = line.split_once(" run: ")?;

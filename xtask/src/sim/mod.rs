@@ -39,7 +39,8 @@ enum What {
         /// The first seed.
         #[arg(long, default_value_t = 1)]
         from: u64,
-        /// Starts no further seed after this many minutes. A sweep of 100 seeds or more still fails if a route has not succeeded.
+        /// Starts no further seed after this many minutes. A sweep of 100 seeds or more still fails if a route has not
+        /// succeeded.
         #[arg(long)]
         minutes: Option<u64>,
     },

@@ -19,7 +19,8 @@ const MANY_RUNS: u64 = 2_000;
 /// Set by the first build; a process uses one profile.
 static PROFILE: OnceLock<&str> = OnceLock::new();
 
-/// Differences from the tests' build, as settings of packages in the profile `dev`. None may concern a crate that both builds share.
+/// Differences from the tests' build, as settings of packages in the profile `dev`. None may concern a crate that both
+/// builds share.
 const SETTINGS: [&str; 13] = [
     // A run spends half of its time in these. In the other crates it spends less than their optimization would cost.
     "raft-node.opt-level=2",
@@ -35,14 +36,14 @@ const SETTINGS: [&str; 13] = [
     "thread_local.opt-level=2",
     // openraft checks some of its state again on every read, which raft-node's tests keep and a run cannot afford.
     "validit.debug-assertions=false",
-    // Cargo recognizes a crate by its settings and its dependencies. These keep the simulated tokio and tonic, and all their
-    // dependents, apart from the real ones.
+    // Cargo recognizes a crate by its settings and its dependencies. These keep the simulated tokio and tonic, and all
+    // their dependents, apart from the real ones.
     "madsim-tokio.codegen-units=15",
     "madsim-tonic.codegen-units=15",
 ];
 
-/// Builds the simulator with a profile that suits the number of runs. In `dev`, it shares all crates that do not use tokio with the
-/// tests' build.
+/// Builds the simulator with a profile that suits the number of runs. In `dev`, it shares all crates that do not use
+/// tokio with the tests' build.
 pub fn build(runs: u64) -> Result<(), String> {
     let profile = PROFILE.get_or_init(|| match runs {
         MANY_RUNS.. => "sweep",

@@ -1,5 +1,5 @@
-//! `cargo xtask sim sweep`: runs many seeds and counts the faults that were injected, the successful calls of each route and the rare
-//! branches that were taken.
+//! `cargo xtask sim sweep`: runs many seeds and counts the faults that were injected, the successful calls of each
+//! route and the rare branches that were taken.
 
 use std::collections::BTreeMap;
 use std::io::IsTerminal;
@@ -105,7 +105,8 @@ impl Sum {
         self.planned >= ROUTE_SEEDS && self.routes_succeeded_after.is_none()
     }
 
-    /// A sweep that was planned too short to show something is not at fault. One that its time limit has cut still checks the routes.
+    /// A sweep that was planned too short to show something is not at fault. One that its time limit has cut still
+    /// checks the routes.
     fn gaps(&self) -> Result<(), String> {
         if self.lacks_routes() {
             let routes = match self.seeds {

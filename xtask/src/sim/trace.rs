@@ -103,8 +103,8 @@ fn talk(kind: &str, seed: u64, level: &str) -> Result<Talk, String> {
 }
 
 impl Talk {
-    /// Reads the next line; it is empty at the end. The line with the process's CPU time is skipped, because it is not part of
-    /// the run.
+    /// Reads the next line; it is empty at the end. The line with the process's CPU time is skipped, because it is not
+    /// part of the run.
     fn line(&mut self, line: &mut Vec<u8>) -> Result<(), String> {
         loop {
             line.clear();

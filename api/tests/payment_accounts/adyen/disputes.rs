@@ -44,8 +44,8 @@ async fn an_early_reversal_without_an_id_covers_only_one_of_two_chargebacks() {
     }
 }
 
-/// The reversal of the duplicate overtakes its chargeback, and wins the other one in its place. The second chargeback of the duplicate
-/// must not count that reversal again.
+/// The reversal of the duplicate overtakes its chargeback, and wins the other one in its place. The second chargeback
+/// of the duplicate must not count that reversal again.
 #[tokio::test]
 async fn a_second_chargeback_after_an_early_reversal_leaves_the_other_dispute_lost() {
     let sale = Sale::start().await;

@@ -1,6 +1,8 @@
-//! Goal: once a repeated capture or refund may have failed again, no webhook moves money or ends the suspension, whatever its date.
+//! Goal: once a repeated capture or refund may have failed again, no webhook moves money or ends the suspension,
+//! whatever its date.
 //!
-//! Method: the stand-in makes the real movements and writes the settlement reports. The tests add duplicates with later dates.
+//! Method: the stand-in makes the real movements and writes the settlement reports. The tests add duplicates with later
+//! dates.
 
 use ::sale::payment_notices::Doubt;
 use api_types::problem::Code;

@@ -1,4 +1,5 @@
-//! Goal: a capture or refund that Adyen may repeat suspends its order, and has the same outcome in every order of delivery.
+//! Goal: a capture or refund that Adyen may repeat suspends its order, and has the same outcome in every order of
+//! delivery.
 
 use std::sync::atomic::Ordering;
 

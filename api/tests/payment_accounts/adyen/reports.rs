@@ -1,4 +1,5 @@
-//! Goal: after a restore, settlement reports add each lost chargeback once, and failures that Adyen may repeat only suspend their orders.
+//! Goal: after a restore, settlement reports add each lost chargeback once, and failures that Adyen may repeat only
+//! suspend their orders.
 //!
 //! Method: webhooks that the test does not send stand for those that the lost entries have acknowledged.
 
@@ -255,7 +256,8 @@ async fn the_rest_of_a_partly_refunded_payment_goes_back_after_a_repair_has_ende
     }
 }
 
-/// Adyen would answer a second return from its stored response and send no webhook, so that call would stay due for a day.
+/// Adyen would answer a second return from its stored response and send no webhook, so that call would stay due for a
+/// day.
 #[tokio::test]
 async fn a_lost_payment_is_returned_once_while_the_reports_lack_its_return() {
     let sale = Sale::start().await;

@@ -1,6 +1,7 @@
 //! Goal: one request repeats the refunds of an event that have failed for lack of funds, and no other debt.
 //!
-//! Method: the leader task that refunds the orders of a cancelled event does not run here, so valid tickets have to stay valid.
+//! Method: the leader task that refunds the orders of a cancelled event does not run here, so valid tickets have to
+//! stay valid.
 
 use serde_json::{Value, json};
 

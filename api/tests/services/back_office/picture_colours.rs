@@ -1,7 +1,8 @@
-//! Goal: a picture has the colour that its file states, on pages, paper and wallet passes, or its upload is refused with the cause.
+//! Goal: a picture has the colour that its file states, on pages, paper and wallet passes, or its upload is refused
+//! with the cause.
 //!
-//! Method: plain pictures in each format and with each way to state a colour space. The expected values are calculated from the primaries
-//! and curves of the standards.
+//! Method: plain pictures in each format and with each way to state a colour space. The expected values are calculated
+//! from the primaries and curves of the standards.
 
 use api_types::halls::PictureSize;
 use back_office::parts::{prepare_picture, reduce_picture};

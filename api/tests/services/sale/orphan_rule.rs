@@ -2,8 +2,9 @@
 
 use sale::parts::{Cell, check_orphan_rule};
 
-/// Rows from the front: `.` free, `o` free and chosen, `x` taken, `w` and `W` a free and a chosen place for a wheelchair, `_` no
-/// chair. Returns the rows with the choice that is offered instead, and `ok` if the choice is allowed.
+/// Rows from the front: `.` free, `o` free and chosen, `x` taken, `w` and `W` a free and a chosen place for a
+/// wheelchair, `_` no chair. Returns the rows with the choice that is offered instead, and `ok` if the choice is
+/// allowed.
 fn answer(picture: &str) -> String {
     let letters: Vec<Vec<char>> = picture.split_whitespace().map(|row| row.chars().collect()).collect();
     let cell = |letter: &char| match letter {

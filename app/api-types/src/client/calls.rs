@@ -1,4 +1,5 @@
-//! One function per route of the public API, named like the route: the client's expansion of the route table (`app/api-types/src/routes/`).
+//! One function per route of the public API, named like the route: the client's expansion of the route table
+//! (`app/api-types/src/routes/`).
 
 use http::Method;
 

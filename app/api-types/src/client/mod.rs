@@ -1,8 +1,8 @@
 //! The typed client of the public HTTP API.
 //!
-//! A function of [`calls`] returns a [`Call`]: a request, together with the type of its answer. The client does no I/O. The pages
-//! send the request to the router in their own process, the load generator over a socket, and both give the response to
-//! [`Call::answer`].
+//! A function of [`calls`] returns a [`Call`]: a request, together with the type of its answer. The client does no I/O.
+//! The pages send the request to the router in their own process, the load generator over a socket, and both give the
+//! response to [`Call::answer`].
 
 pub mod calls;
 mod refusal;

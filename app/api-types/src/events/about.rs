@@ -8,8 +8,9 @@ use crate::questions::Question;
 use crate::receipts::Tax;
 use crate::schema::ToSchema;
 
-/// Public details of an event. Absent fields are unknown, or stay unchanged when an event is changed. If `starts_at` moves to another day,
-/// or past one of the other times, absent times keep their offset from it, as do unchanged ones in `doors` and `after_sale`.
+/// Public details of an event. Absent fields are unknown, or stay unchanged when an event is changed. If `starts_at`
+/// moves to another day, or past one of the other times, absent times keep their offset from it, as do unchanged ones
+/// in `doors` and `after_sale`.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct About {
@@ -59,9 +60,9 @@ pub struct About {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 10000)]
     pub refund_rules: Option<String>,
-    /// For each original text, its translations by language: `{"Reduced": {"fr": "Tarif réduit"}}`. They apply to the name, descriptions,
-    /// refund policy, ticket types, areas, tiers, days, questions and options with exactly this wording. A request adds to the stored
-    /// translations, and an empty one removes.
+    /// For each original text, its translations by language: `{"Reduced": {"fr": "Tarif réduit"}}`. They apply to the
+    /// name, descriptions, refund policy, ticket types, areas, tiers, days, questions and options with exactly this
+    /// wording. A request adds to the stored translations, and an empty one removes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<std::collections::BTreeMap<String, std::collections::BTreeMap<String, String>>>)]
     pub translations: Option<crate::translations::Translations>,
@@ -71,24 +72,27 @@ pub struct About {
     /// Whether re-entry with the same ticket is allowed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub re_entry: Option<bool>,
-    /// `true`: buyers who choose seats cannot leave a single available seat beside them, as long as other seats are possible.
+    /// `true`: buyers who choose seats cannot leave a single available seat beside them, as long as other seats are
+    /// possible.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub no_single_seats: Option<bool>,
-    /// `true`: ticket codes rotate on the holders' phones, so that a screenshot soon becomes invalid. Can be set until the first ticket is
-    /// sold.
+    /// `true`: ticket codes rotate on the holders' phones, so that a screenshot soon becomes invalid. Can be set until
+    /// the first ticket is sold.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub changing_codes: Option<bool>,
-    /// `true` protects against resale, together with ID checks at the door: each ticket needs a name, which only the box office can change
-    /// after the purchase; transfers are off and resale is on; and buyers get their codes two hours before the doors open. Can be set until
-    /// the first ticket is sold. While it is on, `questions` and `after_sale` that contradict it are refused. `false` unlocks the names,
-    /// allows transfers unless the request has `after_sale`, and delivers the tickets.
+    /// `true` protects against resale, together with ID checks at the door: each ticket needs a name, which only the
+    /// box office can change after the purchase; transfers are off and resale is on; and buyers get their codes two
+    /// hours before the doors open. Can be set until the first ticket is sold. While it is on, `questions` and
+    /// `after_sale` that contradict it are refused. `false` unlocks the names, allows transfers unless the request has
+    /// `after_sale`, and delivers the tickets.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub resale_protection: Option<bool>,
-    /// Whether ticket holders get a reminder by email at 10:00 on the day before the event. New events have it. Answers have this field
-    /// only if it is `false`.
+    /// Whether ticket holders get a reminder by email at 10:00 on the day before the event. New events have it. Answers
+    /// have this field only if it is `false`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reminder: Option<bool>,
-    /// Doors that serve only a part of the hall, or that have their own times. Scanners at other doors show the correct door.
+    /// Doors that serve only a part of the hall, or that have their own times. Scanners at other doors show the correct
+    /// door.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 250)]
     pub doors: Option<Vec<DoorRules>>,

@@ -135,12 +135,12 @@ pub struct SectionArea {
     #[schema(minimum = 0, maximum = 7)]
     pub tier: Option<u8>,
     pub period: SalePeriod,
-    /// Places that its quantity and the shared capacities allow. The section's `available` is 0 unless it is the current tier of an area
-    /// that is on public sale now.
+    /// Places that its quantity and the shared capacities allow. The section's `available` is 0 unless it is the
+    /// current tier of an area that is on public sale now.
     #[schema(minimum = 0, maximum = 1000000)]
     pub remaining: u64,
-    /// Places that its own `quantity` has left, and 0 after its `until`. Absent if neither limits it. The current tier for a party is
-    /// the first one that has enough left.
+    /// Places that its own `quantity` has left, and 0 after its `until`. Absent if neither limits it. The current tier
+    /// for a party is the first one that has enough left.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 1000000)]
     pub quantity_left: Option<u64>,
@@ -157,10 +157,11 @@ pub enum SalePeriod {
     Ended,
 }
 
-/// The only rule for the choice of a price tier: the first one that has `count` places of its own left. A party is not divided between
-/// tiers. `tiers` are in the order of their sale, each with its [`SectionArea::quantity_left`].
+/// The only rule for the choice of a price tier: the first one that has `count` places of its own left. A party is not
+/// divided between tiers. `tiers` are in the order of their sale, each with its [`SectionArea::quantity_left`].
 ///
-/// All tiers of an area share its capacities and its sale period, so these decide whether the tier can be sold, and not which one.
+/// All tiers of an area share its capacities and its sale period, so these decide whether the tier can be sold, and not
+/// which one.
 pub fn current_tier<T>(tiers: impl IntoIterator<Item = (T, Option<u64>)>, count: u64) -> Option<T> {
     let mut tiers = tiers.into_iter();
     let found = tiers.find(|(_, left)| left.is_none_or(|left| left >= count.max(1)));

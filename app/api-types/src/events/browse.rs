@@ -53,7 +53,8 @@ pub struct EventSummary {
     pub price_max: u64,
     /// `scheduled`, `open`, `paused`, `closed`, `cancelled` or `sold_out`.
     pub sale: Cow<'static, str>,
-    /// Whether the event sells only in the phases of its tour, which `opens_at` and `sale` do not describe. Absent if false.
+    /// Whether the event sells only in the phases of its tour, which `opens_at` and `sale` do not describe. Absent if
+    /// false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub sells_in_phases: bool,
     /// Shared by the nights of a tour. Absent unless the event is one of them or has sale phases.
@@ -181,7 +182,8 @@ pub struct EventView {
     /// Names of the doors that also refuse the sections that no rule names. Absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub exclusive_doors: Vec<String>,
-    /// The organizer's branding, which replaces the shop's. Absent if the organizer has no name or legal pages of their own.
+    /// The organizer's branding, which replaces the shop's. Absent if the organizer has no name or legal pages of their
+    /// own.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub house: Option<PublicHouse>,
     /// The start before the latest change of time; null if there was none.
@@ -319,8 +321,8 @@ pub struct ListQuery {
     #[param(format = "uuid")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub production: Option<String>,
-    /// Only this event and the other dates of its production. If it has none, the events of its house with the same name count as its
-    /// dates, unless they have joined a production.
+    /// Only this event and the other dates of its production. If it has none, the events of its house with the same
+    /// name count as its dates, unless they have joined a production.
     #[param(format = "uuid")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub dates_of: Option<String>,

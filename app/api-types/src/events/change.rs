@@ -26,8 +26,8 @@ pub struct ChangeRequest {
     pub venue: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub about: Option<About>,
-    /// The readable name in the path of the event's page, `/e/{slug}`; former ones keep working. An empty string makes one from the
-    /// name, or removes all slugs of an unlisted event. Other dates keep theirs.
+    /// The readable name in the path of the event's page, `/e/{slug}`; former ones keep working. An empty string makes
+    /// one from the name, or removes all slugs of an unlisted event. Other dates keep theirs.
     #[schema(max_length = 80)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub slug: Option<String>,
@@ -46,7 +46,8 @@ pub struct ChangeRequest {
     /// With a hall plan: new prices of categories, in minor units and including fees. Existing holds keep their price.
     #[serde(default)]
     pub prices: BTreeMap<String, CategoryPrice>,
-    /// With a hall plan: all blocked seats, replacing the earlier list. Held or sold seats are blocked when they become available.
+    /// With a hall plan: all blocked seats, replacing the earlier list. Held or sold seats are blocked when they become
+    /// available.
     #[schema(max_items = 1000)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub held_back: Option<Vec<HeldBack>>,
@@ -58,8 +59,8 @@ pub struct ChangeRequest {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 8)]
     pub ticket_types: Vec<TicketTypeChange>,
-    /// Each entry replaces the area of its name, or adds one. Without a hall plan, a standing section of that name becomes the area.
-    /// Tiers that are left out are no longer sold.
+    /// Each entry replaces the area of its name, or adds one. Without a hall plan, a standing section of that name
+    /// becomes the area. Tiers that are left out are no longer sold.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 200)]
     pub areas: Vec<Area>,
@@ -67,15 +68,17 @@ pub struct ChangeRequest {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 31)]
     pub days: Option<Vec<Day>>,
-    /// Id of an event of the same house, whose production this event joins. An empty string removes it from its production.
+    /// Id of an event of the same house, whose production this event joins. An empty string removes it from its
+    /// production.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub date_of: Option<String>,
-    /// Also changes the other dates of the production that are neither over nor cancelled. They keep their times, doors and blocked seats.
+    /// Also changes the other dates of the production that are neither over nor cancelled. They keep their times, doors
+    /// and blocked seats.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub all_dates: bool,
-    /// With `all_dates` and without `areas`: the other dates also take the price tiers of this event's areas, and keep their capacities.
-    /// There, each of `ticket_types` is sold wherever it gets a price.
+    /// With `all_dates` and without `areas`: the other dates also take the price tiers of this event's areas, and keep
+    /// their capacities. There, each of `ticket_types` is sold wherever it gets a price.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub align_prices: bool,
@@ -104,11 +107,13 @@ pub struct TicketTypeChange {
     /// Whether it is sold only with a ticket of a type without this condition.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub needs_adult: Option<bool>,
-    /// The categories, or without a hall plan the sections, in which it is sold. A new type needs prices only for these.
+    /// The categories, or without a hall plan the sections, in which it is sold. A new type needs prices only for
+    /// these.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 2000)]
     pub only_for: Option<Vec<String>>,
-    /// New prices by key or name of a category, or by name of a section without a hall plan. Areas list their prices themselves.
+    /// New prices by key or name of a category, or by name of a section without a hall plan. Areas list their prices
+    /// themselves.
     #[serde(default)]
     pub prices: BTreeMap<String, Amount>,
 }

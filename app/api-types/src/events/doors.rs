@@ -22,8 +22,8 @@ pub struct DoorRules {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = "date-time")]
     pub until: Option<String>,
-    /// Only in requests: whether the door also refuses the sections that no rule names. By default a new or changed rule does, and an
-    /// unchanged one keeps its effect. Answers list these doors in `exclusive_doors`.
+    /// Only in requests: whether the door also refuses the sections that no rule names. By default a new or changed
+    /// rule does, and an unchanged one keeps its effect. Answers list these doors in `exclusive_doors`.
     // Released relays refuse unknown members of a rule.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub exclusive: Option<bool>,

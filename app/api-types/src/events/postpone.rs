@@ -23,8 +23,8 @@ pub struct PostponeRequest {
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[schema(required = false)]
     pub moves: BTreeMap<String, bool>,
-    /// The result that a preview has shown for each time, by its `id`: `moved_at` if it moves, or else `at`. If the result would differ,
-    /// the answer is `VERSION_CONFLICT`. With it, a repeated request moves no time twice.
+    /// The result that a preview has shown for each time, by its `id`: `moved_at` if it moves, or else `at`. If the
+    /// result would differ, the answer is `VERSION_CONFLICT`. With it, a repeated request moves no time twice.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[schema(required = false)]
     pub expected: BTreeMap<String, String>,
@@ -63,8 +63,8 @@ pub struct EventTime {
     pub orders: u32,
 }
 
-/// The meaning of a time. `transfers_end` also ends returns and resale. `earlier_returns_end` applies to orders that were bought under
-/// an earlier deadline.
+/// The meaning of a time. `transfers_end` also ends returns and resale. `earlier_returns_end` applies to orders that
+/// were bought under an earlier deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum TimeKind {

@@ -17,8 +17,8 @@ pub struct EventQuery {
 }
 
 impl EventView {
-    /// The view without the areas that are neither public nor `unlocked`, and without the translations of texts that it does not contain.
-    /// `None` if nothing has to be left out.
+    /// The view without the areas that are neither public nor `unlocked`, and without the translations of texts that it
+    /// does not contain. `None` if nothing has to be left out.
     pub fn public(&self, unlocked: &[String]) -> Option<Self> {
         if self.areas.is_empty() && self.about.translations.is_none() {
             return None;

@@ -16,8 +16,8 @@ pub struct RefundsAnswer {
     /// Number of buyers with a paid order.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub paid_by: u64,
-    /// The money that a cancellation refunds, in minor units of the event's currency: the price of the valid tickets, less what was
-    /// refunded or charged back of it. Absent without the right `revenue`.
+    /// The money that a cancellation refunds, in minor units of the event's currency: the price of the valid tickets,
+    /// less what was refunded or charged back of it. Absent without the right `revenue`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub paid_amount: Option<u64>,
@@ -29,13 +29,15 @@ pub struct RefundsAnswer {
     /// Orders that are neither paid nor ended.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub open: u64,
-    /// Refunds that the payment provider has accepted and carries out later, for example when your account there has money.
+    /// Refunds that the payment provider has accepted and carries out later, for example when your account there has
+    /// money.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub waiting: u64,
     /// Refunds that have failed. Their orders are counted above as well.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub failed: u64,
-    /// Orders for which the box office has to pay out a refund. They are counted above as well. Absent if there are none.
+    /// Orders for which the box office has to pay out a refund. They are counted above as well. Absent if there are
+    /// none.
     #[serde(default, skip_serializing_if = "is_zero")]
     #[schema(required = false, minimum = 0, maximum = 9007199254740991i64)]
     pub owed: u64,
@@ -43,15 +45,15 @@ pub struct RefundsAnswer {
     #[serde(default, skip_serializing_if = "is_zero")]
     #[schema(required = false, minimum = 0, maximum = 9007199254740991i64)]
     pub owed_amount: u64,
-    /// Orders whose refunds have become debts because your account at the provider lacked funds, and which the sale's action
-    /// `retry_refunds` repeats. They are counted in `owed` as well. Absent if there are none.
+    /// Orders whose refunds have become debts because your account at the provider lacked funds, and which the sale's
+    /// action `retry_refunds` repeats. They are counted in `owed` as well. Absent if there are none.
     #[serde(default, skip_serializing_if = "is_zero")]
     #[schema(required = false, minimum = 0, maximum = 9007199254740991i64)]
     pub unfunded: u64,
     /// The failed refunds, at most 200. Empty without the right `revenue`.
     pub failures: Vec<FailedRefundView>,
-    /// Unpaid reservations of the box office that the cancellation has ended, at most 1,000. Absent if there are none, and for callers who
-    /// may not see customers.
+    /// Unpaid reservations of the box office that the cancellation has ended, at most 1,000. Absent if there are none,
+    /// and for callers who may not see customers.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub ended_reservations: Vec<EndedReservation>,
@@ -61,9 +63,9 @@ fn is_zero(number: &u64) -> bool {
     *number == 0
 }
 
-/// A refund that has not reached the buyer, for example because their card was closed. It is retried at `next_try`, or immediately if the
-/// order is refunded again. If you refund the money with another method, record that with `paid_otherwise` (`POST
-/// /api/v1/orders/{id}/refund`), so that the buyer does not get it twice.
+/// A refund that has not reached the buyer, for example because their card was closed. It is retried at `next_try`, or
+/// immediately if the order is refunded again. If you refund the money with another method, record that with
+/// `paid_otherwise` (`POST /api/v1/orders/{id}/refund`), so that the buyer does not get it twice.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct FailedRefundView {
     pub order_id: String,

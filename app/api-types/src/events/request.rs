@@ -37,16 +37,17 @@ pub struct CreateRequest {
     pub max_per_buyer: u16,
     /// Null for an event without a waiting room.
     pub queue: Option<QueueRequest>,
-    /// Number of shards that the sections are spread over, or all when the cluster has fewer; by default it follows from the
-    /// event's capacity and the cluster's nodes. With more shards, more nodes can sell in parallel.
+    /// Number of shards that the sections are spread over, or all when the cluster has fewer; by default it follows
+    /// from the event's capacity and the cluster's nodes. With more shards, more nodes can sell in parallel.
     #[schema(minimum = 1, maximum = 4095)]
     pub spread: Option<u16>,
     /// Rectangular sections. Required for an event without a hall plan and without areas.
     #[serde(default, serialize_with = "list_or_empty")]
     #[schema(max_items = 2000, value_type = Vec<SectionRequest>, required = false)]
     pub sections: Option<Vec<SectionRequest>>,
-    /// Seats of an unpaid hold become available at a random time within this many seconds after its end, so that bots that wait for them
-    /// gain nothing. With 0 they are available immediately. The default is 20 with a waiting room and 0 without.
+    /// Seats of an unpaid hold become available at a random time within this many seconds after its end, so that bots
+    /// that wait for them gain nothing. With 0 they are available immediately. The default is 20 with a waiting room
+    /// and 0 without.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 600)]
     pub release_window_seconds: Option<u16>,
@@ -67,16 +68,16 @@ pub struct CreateRequest {
     pub ticket_types: Vec<TicketTypeRequest>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub about: Option<About>,
-    /// The readable name in the path of the event's page, `/e/{slug}`. By default it is made from `name`, unless the event is
-    /// unlisted.
+    /// The readable name in the path of the event's page, `/e/{slug}`. By default it is made from `name`, unless the
+    /// event is unlisted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 80)]
     pub slug: Option<String>,
     /// Id of an event of the same house. The new event joins its production and inherits its shared promo codes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub date_of: Option<String>,
-    /// An event of the same house and currency. The new event becomes a night of its tour, which cannot be changed later. It shares the
-    /// tour's phases and shards, and gets its `max_per_buyer`, which counts over all nights.
+    /// An event of the same house and currency. The new event becomes a night of its tour, which cannot be changed
+    /// later. It shares the tour's phases and shards, and gets its `max_per_buyer`, which counts over all nights.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub night_of: Option<String>,
     /// Tickets without numbered seats, extras and donations.
@@ -102,7 +103,8 @@ pub struct TicketTypeRequest {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub needs_adult: bool,
-    /// The categories, or without a hall plan the sections, in which it is sold; by default all. Areas list their types themselves.
+    /// The categories, or without a hall plan the sections, in which it is sold; by default all. Areas list their types
+    /// themselves.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 2000)]
     pub only_for: Option<Vec<String>>,
@@ -127,7 +129,8 @@ pub struct QueueRequest {
     #[serde(default = "default_draw")]
     #[schema(pattern = "^random$", default = "random")]
     pub draw: String,
-    // Unknown fields are refused, stored drafts have this one, and it is part of the hash that identifies a repeated request.
+    // Unknown fields are refused, stored drafts have this one, and it is part of the hash that identifies a repeated
+    // request.
     /// Has no effect: a public beacon decides the draw, see docs/organizers/fair-draw.md.
     #[schema(max_length = 1024)]
     pub beacon: Option<String>,
@@ -183,8 +186,8 @@ pub struct SectionRequest {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct CreatedAnswer {
     pub event_id: String,
-    /// SHA-256 of the secret that decides the draw. Null if there is none: without a waiting room, and if a public beacon
-    /// decides.
+    /// SHA-256 of the secret that decides the draw. Null if there is none: without a waiting room, and if a public
+    /// beacon decides.
     pub draw_commitment: Option<String>,
 }
 

@@ -10,8 +10,9 @@ use crate::schema::ToSchema;
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SaleRequest {
-    /// `open`, `pause`, `resume`, `close`, or `cancel`, which cancels the event and refunds every order. `retry_refunds`, or `cancel`
-    /// for a cancelled event, repeats in the background the refunds that have failed for lack of funds.
+    /// `open`, `pause`, `resume`, `close`, or `cancel`, which cancels the event and refunds every order.
+    /// `retry_refunds`, or `cancel` for a cancelled event, repeats in the background the refunds that have failed for
+    /// lack of funds.
     #[schema(pattern = "^(open|pause|resume|close|cancel|retry_refunds)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub action: Option<String>,
@@ -23,7 +24,8 @@ pub struct SaleRequest {
     #[schema(minimum = 0, maximum = 10000000)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub admit_per_minute: Option<u32>,
-    /// Whether people can join the waiting room with an unverified email address. Those who have joined keep their positions.
+    /// Whether people can join the waiting room with an unverified email address. Those who have joined keep their
+    /// positions.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub verify_at_turn: Option<bool>,
 }

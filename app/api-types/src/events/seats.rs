@@ -77,7 +77,8 @@ pub struct SeatMapSection {
     pub resold_places: Option<u32>,
 }
 
-/// A reader for the answer of `calls::seats`. The server writes that answer without this type, with further members for scripts.
+/// A reader for the answer of `calls::seats`. The server writes that answer without this type, with further members for
+/// scripts.
 #[derive(Debug, Default, Deserialize)]
 pub struct SeatMap {
     pub sections: Vec<SectionSeats>,

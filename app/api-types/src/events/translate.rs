@@ -6,7 +6,8 @@ use super::browse::{EventSummary, EventView};
 use crate::translations::{Translations, translate};
 
 impl EventView {
-    /// Turns the view into a reader's language. Names that requests refer to stay as they are; pages show them with [`Self::label`].
+    /// Turns the view into a reader's language. Names that requests refer to stay as they are; pages show them with
+    /// [`Self::label`].
     pub fn translate(&mut self, language: Language) {
         let about = &mut self.about;
         let Some(translations) = &mut about.translations else {
@@ -21,7 +22,8 @@ impl EventView {
         }
     }
 
-    /// A question, or the name of a ticket type, area, tier, day or option, in the language of [`Self::translate`], or else as it is.
+    /// A question, or the name of a ticket type, area, tier, day or option, in the language of [`Self::translate`], or
+    /// else as it is.
     pub fn label<'a>(&'a self, name: &'a str) -> &'a str {
         match &self.about.translations {
             Some(Translations {

@@ -52,14 +52,15 @@ pub struct PaymentView {
     /// Minor units.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub amount: u64,
-    /// `pending`, `declined`, `cancelled`, `captured`, `refund_pending`, `refund_failed`, `refunded`, `refunded_otherwise`, `retained`,
-    /// `owed` or `charged_back`.
+    /// `pending`, `declined`, `cancelled`, `captured`, `refund_pending`, `refund_failed`, `refunded`,
+    /// `refunded_otherwise`, `retained`, `owed` or `charged_back`.
     pub state: String,
     /// `provider`, or at the box office `cash`, `card` or `transfer`.
     pub method: String,
     /// The provider's id of the payment.
     pub reference: Option<String>,
-    /// Name of the provider's account that has the payment. Absent for the default account, and unless `method` is `provider`.
+    /// Name of the provider's account that has the payment. Absent for the default account, and unless `method` is
+    /// `provider`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub payment_account: Option<String>,
     /// The clerk whose till has taken it.
@@ -73,8 +74,8 @@ pub struct PostingView {
     #[schema(minimum = 1, maximum = 4294967295i64)]
     pub position: u32,
     pub at: String,
-    /// `payment`, `credit_spent`, `refund`, `provider_refund`, `fee`, `credit_granted`, `failed_payment`, `chargeback`, `debt`, `offset`
-    /// or `payout`. There can be others later.
+    /// `payment`, `credit_spent`, `refund`, `provider_refund`, `fee`, `credit_granted`, `failed_payment`, `chargeback`,
+    /// `debt`, `offset` or `payout`. There can be others later.
     pub kind: String,
     pub is_reversal: bool,
     /// An account of the monthly statement.

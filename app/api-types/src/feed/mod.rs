@@ -15,7 +15,8 @@ pub struct FactsQuery {
     /// Only facts of this event. By default, those of the whole house.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event_id: Option<String>,
-    /// `next` of the previous page, or `now` for the end of the feed. By default, the page starts at the oldest retained fact.
+    /// `next` of the previous page, or `now` for the end of the feed. By default, the page starts at the oldest
+    /// retained fact.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cursor: Option<String>,
     /// Types of facts, separated by commas; all by default.
@@ -103,7 +104,8 @@ pub struct FactView {
     /// When the door has scanned the ticket, by its own clock.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub scanned_at: Option<String>,
-    /// The event's version, the number of buyers in the waiting room, the admission cursor, or the revision of a ticket's code.
+    /// The event's version, the number of buyers in the waiting room, the admission cursor, or the revision of a
+    /// ticket's code.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub value: Option<u64>,

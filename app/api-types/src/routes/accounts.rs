@@ -59,7 +59,8 @@ rows! { accounts_rows:
         access: SIGNED_IN "none", load: Poll, scope: Event, domain: Event, key: Unbound, body: SMALL,
         answer: services::sale::accounts::news::consent::offer(caller, id, query),
     }
-    /// Stores the caller's consent to the news of that house. A consent that is already given keeps its time and wording.
+    /// Stores the caller's consent to the news of that house. A consent that is already given keeps its time and
+    /// wording.
     ///
     /// The body is the unchanged `request` of `GET`. After a revocation, an earlier request is refused with
     /// `FIELD_INVALID`. The field `news_consent` of `PATCH /api/v1/me` counts for no house.
@@ -94,8 +95,9 @@ rows! { accounts_rows:
         access: SIGNED_IN "none", load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: services::after_sale::account::personal_data::data(caller),
     }
-    /// Erases the caller's personal data and ends all of their sessions. Orders and tickets remain valid, and invoice addresses are kept
-    /// for the legal retention period. Staff and members of houses who have a passkey must have signed in with it.
+    /// Erases the caller's personal data and ends all of their sessions. Orders and tickets remain valid, and invoice
+    /// addresses are kept for the legal retention period. Staff and members of houses who have a passkey must have
+    /// signed in with it.
     me_erase(): DELETE "/api/v1/me" -> 204 () {
         access: SIGNED_IN "none", load: NeverShed, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: services::after_sale::account::personal_data::erase(caller),

@@ -28,7 +28,8 @@ rows! { drafts_rows:
         access: ORGANIZERS "`sale`", load: NeverShed, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::drafts::delete(caller, audit, id, query),
     }
-    /// Creates the draft's event, and deletes the draft. A repeated request returns the same event, also without an `Idempotency-Key`.
+    /// Creates the draft's event, and deletes the draft. A repeated request returns the same event, also without an
+    /// `Idempotency-Key`.
     ///
     /// If the draft is not a valid event, the status is 422, `field` names the field of the event, and the draft stays.
     /// To preview a draft, send its `event` without `further_dates` to `POST /api/v1/events?check=true`, with its
@@ -45,8 +46,8 @@ rows! { drafts_rows:
         access: ORGANIZERS "`sale`", load: Reserve, scope: NoEvent, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::drafts::publish::publish(caller, audit, id, json),
     }
-    /// Copies an event to other dates, as drafts or as published events. A date that cannot be published stays a draft. A repeated request
-    /// with the same `batch_key` or `Idempotency-Key` creates nothing twice.
+    /// Copies an event to other dates, as drafts or as published events. A date that cannot be published stays a draft.
+    /// A repeated request with the same `batch_key` or `Idempotency-Key` creates nothing twice.
     ///
     /// A request has up to 60 dates, and the copies join the event's production. If `opens_at` has passed or is not
     /// after the opening of the original, areas also open, and price tiers end, together with the original's. A later

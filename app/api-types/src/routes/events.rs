@@ -1,7 +1,8 @@
 //! Routes of events, their seats and their sale.
 
 rows! { events_rows:
-    /// The listed events: up to 10,000 without parameters, and otherwise one page. The answer may be a second old, or a minute on a busy node.
+    /// The listed events: up to 10,000 without parameters, and otherwise one page. The answer may be a second old, or a
+    /// minute on a busy node.
     events_list(): GET "/api/v1/events" query events::ListQuery -> 200 events::EventList {
         access: Public, load: Browse, scope: NoEvent, domain: Service, key: Unbound, body: SMALL,
         sale: sale::events::events_list,
@@ -9,7 +10,8 @@ rows! { events_rows:
     }
     /// An event with its sections.
     ///
-    /// Areas that are not public and outdated translations are left out, unless the request has a token or key of the event's house.
+    /// Areas that are not public and outdated translations are left out, unless the request has a token or key of the
+    /// event's house.
     ///
     /// Without such a token or key, `about.translations` has only the texts that the answer contains. The answer has
     /// the originals, whatever language the client prefers. Hidden areas are left out with their sections, questions
@@ -21,14 +23,15 @@ rows! { events_rows:
     }
     /// The seat map; with `Accept: text/event-stream`, its changes.
     ///
-    /// To follow a map, open the stream with `snapshot=true`. Each line of its first event, `snapshot`, is a section with its
-    /// `states` or counts. Apply every `seats` event to them. After `event: reload` open the stream again.
+    /// To follow a map, open the stream with `snapshot=true`. Each line of its first event, `snapshot`, is a section
+    /// with its `states` or counts. Apply every `seats` event to them. After `event: reload` open the stream again.
     ///
-    /// Without a snapshot: open the stream, then get the map, then apply every change whose `revision` is above the section's. After `event:
-    /// reload` get the map again.
+    /// Without a snapshot: open the stream, then get the map, then apply every change whose `revision` is above the
+    /// section's. After `event: reload` get the map again.
     ///
-    /// `resold` of a section lists the positions in `states` of seats that are listed for resale, and `resold_places` counts those of a
-    /// standing section. Both are absent if there are none. An area that is not public is shown only if `section` names it.
+    /// `resold` of a section lists the positions in `states` of seats that are listed for resale, and `resold_places`
+    /// counts those of a standing section. Both are absent if there are none. An area that is not public is shown only
+    /// if `section` names it.
     seats(id): GET "/api/v1/events/{id}/seats" query events::SeatQuery -> 200 Bytes {
         access: Public, load: Browse, scope: Event, domain: Event, key: Unbound, body: SMALL,
         sale: sale::seats::seats,
@@ -81,7 +84,8 @@ rows! { events_rows:
         body: json(services::base::input::EVENT_BYTES_MAX, Event(&[Task::Sale])),
         answer: services::back_office::productions::events::change(caller, audit, id, query, json),
     }
-    /// Postpones an event with its days, doors and deadlines, and notifies its ticket holders. With `check`, it answers with a preview.
+    /// Postpones an event with its days, doors and deadlines, and notifies its ticket holders. With `check`, it answers
+    /// with a preview.
     ///
     /// Send the request with `check` first, and then with its results in `expected`. The deadlines of orders are not
     /// compared. Times with `conflicts` refuse the request with `FIELD_INVALID`. `reason` has up to 500 characters, and
@@ -92,8 +96,8 @@ rows! { events_rows:
         body: json(services::base::input::EVENT_BYTES_MAX, Event(&[Task::Sale])),
         answer: services::back_office::postpone::postpone(caller, audit, id, query, json),
     }
-    /// Deletes an event. Its sale must be closed, and it must have no orders, including paid and refunded ones. Orders that ended unpaid do
-    /// not count.
+    /// Deletes an event. Its sale must be closed, and it must have no orders, including paid and refunded ones. Orders
+    /// that ended unpaid do not count.
     event_delete(id): DELETE "/api/v1/events/{id}" -> 204 () {
         access: ORGANIZERS "`sale`", load: NeverShed, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::events::delete::delete(caller, audit, id),
@@ -104,8 +108,8 @@ rows! { events_rows:
         access: EVENT_READERS "`figures`", load: Browse, scope: Live, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::events::archive::show(caller, id),
     }
-    /// Archives a finished event. It stays readable through the same routes, and no longer counts towards any limit. `EVENT_IN_USE` states
-    /// why it cannot be archived yet.
+    /// Archives a finished event. It stays readable through the same routes, and no longer counts towards any limit.
+    /// `EVENT_IN_USE` states why it cannot be archived yet.
     ///
     /// Its member `obstacle` is `sale_open`, `not_over`, `reservation`, `payment`, `refund`, `debt`, `email` or
     /// `recent_change`, and is missing if the event has changed during the attempt. Status 202 means that the work
@@ -150,16 +154,18 @@ rows! { events_rows:
         access: EVENT_READERS "`figures`", load: Browse, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::events::refunds::refunds(caller, id),
     }
-    /// Live figures of a sale: sold, held and available seats, revenue, the waiting room and alerts. At most half a second old on a healthy
-    /// node; `at` is the time of reading. To follow a sale, poll twice a second: all callers share the answer.
+    /// Live figures of a sale: sold, held and available seats, revenue, the waiting room and alerts. At most half a
+    /// second old on a healthy node; `at` is the time of reading. To follow a sale, poll twice a second: all callers
+    /// share the answer.
     event_live(id): GET "/api/v1/events/{id}/live" -> 200 live::LiveSale {
         access: EVENT_READERS "`figures`", load: NeverShed, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         response: handlers::live::event_live(caller, id),
     }
-    /// The forecast and the checks for the next sale of an event or its tour. The caller needs the right for every night.
+    /// The forecast and the checks for the next sale of an event or its tour. The caller needs the right for every
+    /// night.
     ///
-    /// Admins of the house also get the checks of machine and waiting room, and the shop's admins all checks. For them, the node asks name
-    /// servers and the beacon, which can take some seconds.
+    /// Admins of the house also get the checks of machine and waiting room, and the shop's admins all checks. For them,
+    /// the node asks name servers and the beacon, which can take some seconds.
     event_readiness(id): GET "/api/v1/events/{id}/readiness" query readiness::ReadinessQuery -> 200 readiness::Readiness {
         access: ORGANIZERS "`sale`", load: Browse, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::readiness::show(caller, id, query),
@@ -192,8 +198,9 @@ rows! { events_rows:
     }
     /// The feed of a house or of one event: orders, payments, tickets, scans and changes of events.
     ///
-    /// With `Accept: text/event-stream` the facts are sent as server-sent events, whose ids are cursors. The header `Last-Event-ID` takes
-    /// precedence over `cursor`. Operators and read-only keys get the facts of all houses unless they send `Usher-House`.
+    /// With `Accept: text/event-stream` the facts are sent as server-sent events, whose ids are cursors. The header
+    /// `Last-Event-ID` takes precedence over `cursor`. Operators and read-only keys get the facts of all houses unless
+    /// they send `Usher-House`.
     ///
     /// A page has up to 1,000 facts, and `wait` is at most 30. A message of a stream without `data` moves the cursor;
     /// one is sent at least every 15 seconds.
@@ -205,7 +212,8 @@ rows! { events_rows:
         access: EVENT_READERS "`orders`", load: Browse, scope: Live, domain: Absent, key: Unbound, body: SMALL,
         response: handlers::feed::feed_read(caller, house, query, parts),
     }
-    /// The caller's events by production, with sold tickets, revenue and totals. Archived events are included as the parameters say.
+    /// The caller's events by production, with sold tickets, revenue and totals. Archived events are included as the
+    /// parameters say.
     ///
     /// Amounts need the right `revenue`.
     ///
@@ -215,7 +223,8 @@ rows! { events_rows:
         access: EVENT_READERS "`figures`", load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::season::show(caller, house, client, query),
     }
-    /// The figures of the back office's home page: alerts, sales on each of the last 30 days, and the caller's events with their progress.
+    /// The figures of the back office's home page: alerts, sales on each of the last 30 days, and the caller's events
+    /// with their progress.
     ///
     /// Amounts need the right `revenue`.
     ///
@@ -229,8 +238,8 @@ rows! { events_rows:
         access: ORGANIZERS "`house` in the founder's house or in all houses", load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::shop_problems::list(caller, query),
     }
-    /// The caller's events: those of the house in `Usher-House`, or of all their houses. A key for one event gets that event, and operators
-    /// get all. The parameters are those of `GET /api/v1/events`.
+    /// The caller's events: those of the house in `Usher-House`, or of all their houses. A key for one event gets that
+    /// event, and operators get all. The parameters are those of `GET /api/v1/events`.
     own_events(): GET "/api/v1/organizer/events" query events::ListQuery -> 200 events::EventList {
         access: EVENT_READERS "`figures`", load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::events::own::list(caller, house, client, query),

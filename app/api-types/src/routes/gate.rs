@@ -69,9 +69,10 @@ rows! { gate_rows:
         access: ORGANIZERS "`doors`", load: Browse, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         response: handlers::gate::attendees(caller, id, query),
     }
-    /// Imports tickets of another system, so that the doors admit their holders. The body is the ticket list (CSV or a workbook), with a
-    /// column for the codes. Importing a code again replaces its data. The seats of valid tickets are blocked. Tickets under an open
-    /// question are left out. The refusal `TICKET_LIST_INVALID` also has the field `preview`.
+    /// Imports tickets of another system, so that the doors admit their holders. The body is the ticket list (CSV or a
+    /// workbook), with a column for the codes. Importing a code again replaces its data. The seats of valid tickets are
+    /// blocked. Tickets under an open question are left out. The refusal `TICKET_LIST_INVALID` also has the field
+    /// `preview`.
     imported_tickets_create(id): POST "/api/v1/events/{id}/imported-tickets" query imports::ImportQuery, file content -> 201 gate::ImportAnswer {
         access: ORGANIZERS "`sale` and `doors`", load: Reserve, scope: Event, domain: Absent, key: Bound, body: TICKET_LIST,
         response: handlers::gate::imported_tickets_create(caller, client, audit, id, query, file),

@@ -23,8 +23,9 @@ rows! { houses_rows:
         response: handlers::houses::house_of_event(id),
         cached: true,
     }
-    /// The people who have agreed to the news of the house: their number in JSON, or a spreadsheet with each person's email address, name,
-    /// language, time and wording of the consent, and unsubscribe link. Files are recorded in the audit log.
+    /// The people who have agreed to the news of the house: their number in JSON, or a spreadsheet with each person's
+    /// email address, name, language, time and wording of the consent, and unsubscribe link. Files are recorded in the
+    /// audit log.
     ///
     /// A workbook has at most 1,048,000 people.
     subscribers(): GET "/api/v1/house/subscribers" query news::SubscribersQuery -> 200 news::SubscriberCount {
@@ -37,7 +38,8 @@ rows! { houses_rows:
         access: ORGANIZERS "`house`", load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::houses::members::list(caller, house),
     }
-    /// Invites a member by email. The membership takes effect when the owner of the address signs in. Repeating it changes nothing.
+    /// Invites a member by email. The membership takes effect when the owner of the address signs in. Repeating it
+    /// changes nothing.
     member_invite(): POST "/api/v1/house/members", json houses::InvitationRequest -> 201 houses::MemberView {
         access: ORGANIZERS "`house`", load: Mail, scope: Live, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::houses::members::invite(caller, house, audit, json),

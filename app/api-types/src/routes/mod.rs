@@ -1,8 +1,8 @@
 //! The route table: one row for each route of the public HTTP API.
 //!
-//! The rows are exported as macros. Three modules expand `route_table!`, each with its own macros `tags!` and `routes!`: the server
-//! (`api/src/table.rs`), the typed client (`app/api-types/src/client/calls.rs`) and the generator of the OpenAPI document
-//! (`app/api-types/tests/openapi/rows.rs`).
+//! The rows are exported as macros. Three modules expand `route_table!`, each with its own macros `tags!` and
+//! `routes!`: the server (`api/src/table.rs`), the typed client (`app/api-types/src/client/calls.rs`) and the generator
+//! of the OpenAPI document (`app/api-types/tests/openapi/rows.rs`).
 //!
 //! ```text
 //! /// The summary in the OpenAPI document. Further paragraphs are its description.
@@ -13,9 +13,10 @@
 //! }
 //! ```
 //!
-//! The name is the operation id, the label in metrics and the function of the client. Types are those of `api-types`. `query`, `json`,
-//! `cached` and `openapi` are optional. An upload has `file content` instead of `json`, and its service reads it with
-//! `context.admit_upload`, which `api/tests/uploads/budget.rs` checks. An answer is `()` if it is empty, and `Bytes` if it has no type.
+//! The name is the operation id, the label in metrics and the function of the client. Types are those of `api-types`.
+//! `query`, `json`, `cached` and `openapi` are optional. An upload has `file content` instead of `json`, and its
+//! service reads it with `context.admit_upload`, which `api/tests/uploads/budget.rs` checks. An answer is `()` if it is
+//! empty, and `Bytes` if it has no type.
 //!
 //! | property | values |
 //! |---|---|
@@ -32,8 +33,9 @@
 //! | `cached` | `true` if a front answers from its cache of the core nodes' responses (ADR 0100) |
 //! | `openapi` | what the first line cannot express, as methods of `app/api-types/tests/openapi/operation.rs` |
 //!
-//! `answer`, `response` and `node` get the request's state, followed by the listed arguments. These are extracted in their order, so the first
-//! invalid one determines the refusal. The macro `argument!` in `api/src/table.rs` lists them.
+//! `answer`, `response` and `node` get the request's state, followed by the listed arguments. These are extracted in
+//! their order, so the first invalid one determines the refusal. The macro `argument!` in `api/src/table.rs` lists
+//! them.
 //!
 //! A row that omits a property does not compile, whereas separate lists of names let omissions pass. Generated handlers
 //! have one type, so axum's code is compiled once. `rustfmt` does not format rows. The OpenAPI document is checked in,

@@ -13,7 +13,8 @@ rows! { operations_rows:
         node: handlers::probes::readyz(),
         openapi: [text("text/plain").refusal(503)],
     }
-    /// Metrics in the OpenMetrics format. Served by the operators' listener, and by this one with the setting `public_metrics`.
+    /// Metrics in the OpenMetrics format. Served by the operators' listener, and by this one with the setting
+    /// `public_metrics`.
     metrics(): GET "/metrics" -> 200 Bytes {
         access: Public, load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         node: handlers::probes::metrics(),

@@ -31,9 +31,10 @@ rows! { orders_rows:
     }
     /// Finds orders of the house in `Usher-House`, or of all the caller's houses.
     ///
-    /// The text can be the beginnings of words in the name or email address of the buyer or of a transfer's recipient; the order's number
-    /// or id; a seat, such as `F 12` or `Stalls 3 12`; or a ticket code, typed or scanned. Orders that ended unpaid are left out.
-    /// A role with only `counter` finds orders by their number, without name and email address.
+    /// The text can be the beginnings of words in the name or email address of the buyer or of a transfer's recipient;
+    /// the order's number or id; a seat, such as `F 12` or `Stalls 3 12`; or a ticket code, typed or scanned. Orders
+    /// that ended unpaid are left out. A role with only `counter` finds orders by their number, without name and email
+    /// address.
     orders_find(): GET "/api/v1/organizer/orders" query office::FindQuery -> 200 office::FoundOrders {
         access: ORGANIZERS "`customers`", load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: handlers::office::orders_find(caller, house, query),
@@ -49,21 +50,21 @@ rows! { orders_rows:
         access: ORGANIZERS "`counter`", load: Reserve, scope: Live, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::office::counter::reserve(caller, audit, key, json),
     }
-    /// Records the payment of a reserved order, and issues its tickets. If another payment has paid the order or is paying it, the answer
-    /// is `ORDER_IN_PAYMENT`. Complimentary tickets require the right `orders`.
+    /// Records the payment of a reserved order, and issues its tickets. If another payment has paid the order or is
+    /// paying it, the answer is `ORDER_IN_PAYMENT`. Complimentary tickets require the right `orders`.
     office_pay(id): POST "/api/v1/organizer/orders/{id}/pay", json office::OfficePayRequest -> 200 orders::PayAnswer {
         access: ORGANIZERS "`counter`", load: Pay, scope: Order, domain: Absent, key: Bound, body: SMALL,
         response: handlers::office::office_pay(caller, audit, id, json),
         openapi: [also(202, "The payment is being processed, or the buyer has to confirm it")],
     }
-    /// Releases the seats of an unpaid reservation of the box office. Holds of online buyers expire automatically. Repeating it changes
-    /// nothing.
+    /// Releases the seats of an unpaid reservation of the box office. Holds of online buyers expire automatically.
+    /// Repeating it changes nothing.
     office_release(id): DELETE "/api/v1/organizer/orders/{id}" -> 200 orders::OrderStatusAnswer {
         access: ORGANIZERS "`counter`", load: NeverShed, scope: Order, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::office::release::release(caller, audit, id),
     }
-    /// Changes the seats or types of tickets, or exchanges them for another date. Their codes change, and the buyer gets an email with the
-    /// old and the new seats.
+    /// Changes the seats or types of tickets, or exchanges them for another date. Their codes change, and the buyer
+    /// gets an email with the old and the new seats.
     ///
     /// To keep a seat, name it again. Send the request with `check` first: the price difference is `after` less
     /// `before`. Then send `after` as `price`, or no `price` to charge no difference.
@@ -95,8 +96,8 @@ rows! { orders_rows:
         access: ORGANIZERS "`counter`; for customers also `customers`", load: Browse, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::office::reservations::view::list(caller, id),
     }
-    /// Reserves up to 64 tickets as one order. Limits per buyer, the waiting room and the state of the sale do not apply. Complimentary
-    /// tickets require the right `orders`.
+    /// Reserves up to 64 tickets as one order. Limits per buyer, the waiting room and the state of the sale do not
+    /// apply. Complimentary tickets require the right `orders`.
     reservation_create(id): POST "/api/v1/events/{id}/reservations", json reservations::ReservationRequest -> 201 reservations::ReservationView {
         access: ORGANIZERS "`counter`; for customers also `customers`", load: Reserve, scope: Event, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::office::reservations::create::create(caller, audit, key, id, json),
@@ -121,7 +122,8 @@ rows! { orders_rows:
         access: ORGANIZERS "`counter`, and `customers` or own sale", load: Reserve, scope: Order, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::office::reservations::change::change(caller, audit, key, id, json),
     }
-    /// Issues a pro forma invoice for an unpaid reservation. It replaces earlier ones, which stay readable, and posts nothing.
+    /// Issues a pro forma invoice for an unpaid reservation. It replaces earlier ones, which stay readable, and posts
+    /// nothing.
     reservation_invoice(id): POST "/api/v1/organizer/orders/{id}/pro-forma-invoices", json reservations::ProFormaRequest -> 201 reservations::ReservationView {
         access: ORGANIZERS "`counter`, and `customers` or own sale", load: Browse, scope: Order, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::office::reservations::documents::issue(caller, audit, key, id, json),
@@ -132,8 +134,8 @@ rows! { orders_rows:
         response: handlers::reservations::reservation_pdf(caller, id, query),
         openapi: [file("application/pdf")],
     }
-    /// Gives some seats of an order to another person. The answer is the order that has them afterwards: a new one for reserved seats, with
-    /// the same deadline and prices. Paid tickets get new codes, and are sent by email.
+    /// Gives some seats of an order to another person. The answer is the order that has them afterwards: a new one for
+    /// reserved seats, with the same deadline and prices. Paid tickets get new codes, and are sent by email.
     order_split(id): POST "/api/v1/organizer/orders/{id}/split", json office::SplitRequest -> 200 orders::OrderView {
         access: ORGANIZERS "`counter`, for paid tickets `orders`; for these and for seats with names or answers also `customers`, or own sale", load: NeverShed, scope: Order, domain: Absent, key: Bound,
         body: SMALL,
@@ -145,21 +147,21 @@ rows! { orders_rows:
         body: json(services::sale::orders::answers::names::REQUEST_BYTES_MAX, AnyEvent(Task::Customers)),
         answer: services::sale::orders::answers::names::change(caller, audit, id, json),
     }
-    /// Prepares tickets with changing codes for holders without a phone: from now on, `tickets.pdf` has static codes for them, and only
-    /// these are valid. Issuing a new code (`POST /api/v1/tickets/{id}/renew`) reverts this.
+    /// Prepares tickets with changing codes for holders without a phone: from now on, `tickets.pdf` has static codes
+    /// for them, and only these are valid. Issuing a new code (`POST /api/v1/tickets/{id}/renew`) reverts this.
     order_print(id): POST "/api/v1/organizer/orders/{id}/print", json tickets::PrintRequest -> 204 () {
         access: ORGANIZERS "`customers`, or own sale", load: NeverShed, scope: Order, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::office::print::create(caller, audit, id, json),
     }
-    /// Proposes replacement seats for the holders of these seats: adjacent, of the same or a higher price, and wheelchair spaces for
-    /// wheelchair spaces. Changes nothing.
+    /// Proposes replacement seats for the holders of these seats: adjacent, of the same or a higher price, and
+    /// wheelchair spaces for wheelchair spaces. Changes nothing.
     reseating(id): POST "/api/v1/events/{id}/reseating", json after_sale::ReseatingRequest -> 200 after_sale::ReseatingView {
         access: ORGANIZERS "`orders`", load: Browse, scope: Event, domain: Absent, key: Unbound,
         body: json(services::back_office::events::blocking::SEATS_BYTES_MAX, Event(&[Task::Orders])),
         answer: services::back_office::reseating::propose(caller, id, json),
     }
-    /// Blocks seats, and moves the orders that have them, for example as `POST /api/v1/events/{id}/reseating` has proposed. An order whose
-    /// move is refused does not stop the others. A repeated request moves no ticket twice.
+    /// Blocks seats, and moves the orders that have them, for example as `POST /api/v1/events/{id}/reseating` has
+    /// proposed. An order whose move is refused does not stop the others. A repeated request moves no ticket twice.
     ///
     /// A request has up to 5,000 seats, and changes no prices. An order with more than 16 tickets is moved in several
     /// steps; if a later step is refused, the tickets of the earlier ones keep their new seats.
@@ -168,14 +170,15 @@ rows! { orders_rows:
         body: json(services::back_office::reseating::apply::REQUEST_BYTES_MAX, Event(&[Task::Orders])),
         answer: services::back_office::reseating::apply::apply(caller, audit, id, json),
     }
-    /// Reads the guests from a CSV file, a workbook or plain text, and changes nothing. Errors in the list are part of the answer.
+    /// Reads the guests from a CSV file, a workbook or plain text, and changes nothing. Errors in the list are part of
+    /// the answer.
     guest_list_preview(id): POST "/api/v1/events/{id}/guest-list/preview" query imports::ImportQuery, file content -> 200 imports::GuestListPreview {
         access: ORGANIZERS "`orders`", load: Reserve, scope: Event, domain: Absent, key: Bound, body: GUEST_LIST,
         answer: handlers::batches::guest_list_preview(caller, client, id, query, file),
         openapi: [upload("text/csv")],
     }
-    /// Issues complimentary tickets to each guest. A refused order does not stop the others. A repeated request with the same
-    /// `Idempotency-Key` finishes the list, and issues no second ticket.
+    /// Issues complimentary tickets to each guest. A refused order does not stop the others. A repeated request with
+    /// the same `Idempotency-Key` finishes the list, and issues no second ticket.
     ///
     /// A guest with an `email` gets an order of their own. Consecutive guests without one share an order of up to 16
     /// tickets. In a later request with the same `batch_key`, an order whose guests have changed is refused with
@@ -202,8 +205,8 @@ rows! { orders_rows:
     }
     /// Sends the emails about an order to another address than that of the buyer's account, for example after a typo.
     ///
-    /// The unused tickets of a box office order move to the new address. They also get new codes if a clerk has entered the previous
-    /// address of any order, and are then emailed. The order itself stays with the account.
+    /// The unused tickets of a box office order move to the new address. They also get new codes if a clerk has entered
+    /// the previous address of any order, and are then emailed. The order itself stays with the account.
     order_mail_address(id): PATCH "/api/v1/organizer/orders/{id}/mail-address", json office::MailToRequest -> 200 office::MailToView {
         access: ORGANIZERS "`customers`", load: NeverShed, scope: Order, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::office::order_file::set_mail_to(caller, audit, id, json),
@@ -213,14 +216,15 @@ rows! { orders_rows:
         access: ORGANIZERS "`orders`", load: NeverShed, scope: Order, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::office::payout::record(caller, audit, key, id, json),
     }
-    /// Orders for which the box office has to pay out a refund: those of the house in `Usher-House`, or of all the caller's houses.
+    /// Orders for which the box office has to pay out a refund: those of the house in `Usher-House`, or of all the
+    /// caller's houses.
     list_debts(): GET "/api/v1/organizer/debts" -> 200 debts::DebtList {
         access: ORGANIZERS "`orders`", load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         response: handlers::debts::list_debts(caller, house),
     }
-    /// Imports a statement of the house's bank account: CAMT.053, a ZIP file of these, or the bank's table. Books exact matches, and lists
-    /// the other entries for a clerk. Entries that were imported before are left out, so the request can be repeated. A table
-    /// whose headings leave doubts needs the mapping of its columns once.
+    /// Imports a statement of the house's bank account: CAMT.053, a ZIP file of these, or the bank's table. Books exact
+    /// matches, and lists the other entries for a clerk. Entries that were imported before are left out, so the request
+    /// can be repeated. A table whose headings leave doubts needs the mapping of its columns once.
     ///
     /// Send the file again while `unfinished` is above 0, or after any error but `STATEMENT_INVALID`. For a table that
     /// needs a mapping, that error's member `table` proposes a `query`. Send the file with that query or a corrected
@@ -231,12 +235,14 @@ rows! { orders_rows:
         answer: handlers::bank::bank_import(house, client, audit, query, file),
         openapi: [upload("application/xml")],
     }
-    /// The entries of statements that need a clerk, the transfers for the next payout file, and the files that are not sent yet.
+    /// The entries of statements that need a clerk, the transfers for the next payout file, and the files that are not
+    /// sent yet.
     bank_show(): GET "/api/v1/organizer/bank" -> 200 bank::BankOverview {
         access: ORGANIZERS "`orders`", load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         response: handlers::bank::bank_show(caller, house),
     }
-    /// Books a listed entry for an order, returns it to its payer, confirms it as a reversal or a refund, or dismisses it or a notice.
+    /// Books a listed entry for an order, returns it to its payer, confirms it as a reversal or a refund, or dismisses
+    /// it or a notice.
     ///
     /// Send one of the entry's `actions`, and repeat the request after `OUTCOME_UNKNOWN`. `refund` can name an `order`
     /// too. If the bank marks an entry as a reversal, `dismiss` posts it before it closes the entry. If its order is
@@ -245,13 +251,14 @@ rows! { orders_rows:
         access: ORGANIZERS "`orders`", load: NeverShed, scope: NoEvent, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::bank_statements::entries::resolve(caller, house, audit, id, json),
     }
-    /// Puts up to 1,000 waiting transfers into a payout file, and records their debts as paid out by the caller. After a restore, it is
-    /// refused until the notice `restored` is dismissed.
+    /// Puts up to 1,000 waiting transfers into a payout file, and records their debts as paid out by the caller. After
+    /// a restore, it is refused until the notice `restored` is dismissed.
     bank_file_create(): POST "/api/v1/organizer/bank/files" -> 201 bank::PayoutFileView {
         access: ORGANIZERS "`orders` and `people`", load: NeverShed, scope: NoEvent, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::bank_statements::files::create(caller, house, audit),
     }
-    /// A payout file as pain.001.001.09. Every download has the same message id. It is refused while a debit holds one of its transfers.
+    /// A payout file as pain.001.001.09. Every download has the same message id. It is refused while a debit holds one
+    /// of its transfers.
     ///
     /// The refusal is `PAYMENT_SUSPENDED`. Dismiss that transfer's `entry_id` to remove it from the file.
     bank_file(id): GET "/api/v1/organizer/bank/files/{id}" -> 200 Bytes {
@@ -293,26 +300,28 @@ rows! { orders_rows:
         access: ORDER_READERS "`counter`", load: Poll, scope: Order, domain: Order, key: Unbound, body: SMALL,
         answer: services::sale::orders::show::show(caller, id, query),
     }
-    /// Sets the ticket type of each seat, and thereby the price. Possible until the payment begins. Staff can do this for orders of the box
-    /// office.
+    /// Sets the ticket type of each seat, and thereby the price. Possible until the payment begins. Staff can do this
+    /// for orders of the box office.
     order_ticket_types(id): POST "/api/v1/orders/{id}/ticket-types", json orders::TicketTypesRequest -> 200 orders::OrderView {
         access: ORDER_FILES "`counter`", load: NeverShed, scope: Order, domain: Order, key: Bound, body: SMALL,
         answer: services::sale::orders::ticket_types::set(caller, id, json),
     }
-    /// Applies a promo code to an order, replacing any other. If it covers fewer tickets than the order has, the others keep their price. A
-    /// voucher that is `required` for the seats cannot be replaced (`VOUCHER_NEEDED`). Staff can do this for orders of the box office.
+    /// Applies a promo code to an order, replacing any other. If it covers fewer tickets than the order has, the others
+    /// keep their price. A voucher that is `required` for the seats cannot be replaced (`VOUCHER_NEEDED`). Staff can do
+    /// this for orders of the box office.
     order_voucher(id): POST "/api/v1/orders/{id}/voucher", json vouchers::VoucherCodeRequest -> 200 orders::OrderView {
         access: ORDER_FILES "`counter`", load: NeverShed, scope: Order, domain: Order, key: Bound, body: SMALL,
         answer: services::sale::checkout::use_code::set(caller, id, json),
     }
-    /// Moves a held order to another account, with its seats, ticket types, promo code, answers and invoice address. The answer is the
-    /// order of the new buyer, which has another id. Credit stays with the present buyer, whose turn in a waiting room ends.
+    /// Moves a held order to another account, with its seats, ticket types, promo code, answers and invoice address.
+    /// The answer is the order of the new buyer, which has another id. Credit stays with the present buyer, whose turn
+    /// in a waiting room ends.
     order_buyer(id): POST "/api/v1/orders/{id}/buyer", json reserve::BuyerChangeRequest -> 200 orders::OrderView {
         access: BUYERS, load: Reserve, scope: Order, domain: Order, key: Bound, body: SMALL,
         answer: services::sale::reserve::change_buyer::change(caller, id, json),
     }
-    /// Copies names, answers and the billing address of an earlier attempt to a held order. The answers replace those of the order, and
-    /// follow their seats, products and ticket types. An address that the order has already stays.
+    /// Copies names, answers and the billing address of an earlier attempt to a held order. The answers replace those
+    /// of the order, and follow their seats, products and ticket types. An address that the order has already stays.
     order_entries_copy(id): POST "/api/v1/orders/{id}/entries", json reserve::EarlierOrder -> 200 reserve::CopiedEntries {
         access: BUYERS, load: NeverShed, scope: Order, domain: Order, key: Bound, body: SMALL,
         answer: services::sale::reserve::entries::copy(caller, id, json),
@@ -322,12 +331,14 @@ rows! { orders_rows:
         access: BUYERS, load: NeverShed, scope: Order, domain: Order, key: Bound, body: SMALL,
         answer: services::sale::checkout::news_consent::set(caller, id, json),
     }
-    /// The questions for an order's tickets, with their answers. The recipient of a transfer gets only their own tickets.
+    /// The questions for an order's tickets, with their answers. The recipient of a transfer gets only their own
+    /// tickets.
     order_answers(id): GET "/api/v1/orders/{id}/answers" -> 200 orders::AnswersView {
         access: ORDER_READERS "`customers`", load: Poll, scope: Order, domain: Order, key: Unbound, body: SMALL,
         answer: services::after_sale::holders::answers::show(caller, id),
     }
-    /// Sets the answers for the tickets of an order, until the event begins. All required answers are needed before the payment.
+    /// Sets the answers for the tickets of an order, until the event begins. All required answers are needed before the
+    /// payment.
     ///
     /// Staff can change the answers of all holders at any time, and can leave required ones empty.
     ///
@@ -350,7 +361,8 @@ rows! { orders_rows:
         response: handlers::orders::pay::order_pay_resume(caller, id, json),
         openapi: [also(202, "The payment is being processed, or the buyer has to confirm it")],
     }
-    /// Cancels a payment that waits for the buyer's confirmation. The seats stay held, and the order can be paid with another method.
+    /// Cancels a payment that waits for the buyer's confirmation. The seats stay held, and the order can be paid with
+    /// another method.
     ///
     /// At Adyen, the order stays `processing` until the hosted page has expired.
     order_pay_abandon(id): DELETE "/api/v1/orders/{id}/pay" -> 200 orders::PayAnswer {
@@ -378,7 +390,8 @@ rows! { orders_rows:
         access: BUYERS, load: NeverShed, scope: Order, domain: Order, key: Bound, body: SMALL,
         answer: services::sale::checkout::bank_transfer::choose(caller, id, json),
     }
-    /// The latest pro forma invoice of an order as a PDF. An order that waits for a bank transfer gets one with its invoice address.
+    /// The latest pro forma invoice of an order as a PDF. An order that waits for a bank transfer gets one with its
+    /// invoice address.
     order_pro_forma_pdf(id): GET "/api/v1/orders/{id}/pro-forma.pdf" -> 200 Bytes {
         access: ORDER_READERS "`customers`, or own sale", load: Browse, scope: Order, domain: Order, key: Unbound, body: SMALL,
         response: handlers::receipts::order_pro_forma_pdf(caller, id),
@@ -404,14 +417,15 @@ rows! { orders_rows:
         response: handlers::receipts::order_receipt_pdf(caller, id, query),
         openapi: [file("application/pdf")],
     }
-    /// The invoice for a company, or one of its corrections, as an e-invoice: EN 16931 in the syntax of UN/CEFACT (Cross Industry Invoice).
+    /// The invoice for a company, or one of its corrections, as an e-invoice: EN 16931 in the syntax of UN/CEFACT
+    /// (Cross Industry Invoice).
     order_receipt_xml(id): GET "/api/v1/orders/{id}/receipt.xml" query receipts::FileQuery -> 200 Bytes {
         access: ORDER_READERS "`customers`, or own sale", load: Browse, scope: Order, domain: Order, key: Unbound, body: SMALL,
         response: handlers::receipts::order_receipt_xml(caller, id, query),
         openapi: [text("application/xml")],
     }
-    /// Addresses an invoice to a company, before the payment or within 60 days after it and after the event. The box office can do this
-    /// too.
+    /// Addresses an invoice to a company, before the payment or within 60 days after it and after the event. The box
+    /// office can do this too.
     ///
     /// After the payment, a new address cancels the receipt or the invoice and issues a replacement.
     order_invoice_address(id): PATCH "/api/v1/orders/{id}/invoice-address" query versions::VersionQuery, json receipts::Address -> 200 receipts::Address {
@@ -423,8 +437,9 @@ rows! { orders_rows:
         access: BUYERS, load: Poll, scope: NoEvent, domain: Service, key: Unbound, body: SMALL,
         answer: services::sale::checkout::credit::list(caller),
     }
-    /// Pays as much as possible of a held order with its buyer's credit. `price` is the remainder. The credit is restored if the order ends
-    /// unpaid, and with each refunded ticket. Staff can do this for orders of the box office.
+    /// Pays as much as possible of a held order with its buyer's credit. `price` is the remainder. The credit is
+    /// restored if the order ends unpaid, and with each refunded ticket. Staff can do this for orders of the box
+    /// office.
     order_credit(id): POST "/api/v1/orders/{id}/credit", json after_sale::CreditRequest -> 200 orders::OrderView {
         access: ORDER_FILES "`counter`", load: NeverShed, scope: Order, domain: Order, key: Bound, body: SMALL,
         answer: services::sale::checkout::credit::spend(caller, audit, id, json),

@@ -10,20 +10,24 @@ rows! { queue_rows:
         access: Public, load: Poll, scope: Event, domain: Event, key: Unbound, body: SMALL,
         sale: sale::queue::queue_document,
     }
-    /// Posts, replaces or removes the message to the people in a waiting room. The id is that of an event or a sale phase.
+    /// Posts, replaces or removes the message to the people in a waiting room. The id is that of an event or a sale
+    /// phase.
     ///
-    /// A phase and `whole_tour` need the right for all nights. The message appears in `sale` of the public state and of each status.
+    /// A phase and `whole_tour` need the right for all nights. The message appears in `sale` of the public state and of
+    /// each status.
     queue_message_set(id): PATCH "/api/v1/events/{id}/queue/message", json queue::QueueMessageRequest -> 204 () {
         access: ORGANIZERS "`sale`", load: NeverShed, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::queue_message::set(caller, audit, id, json),
     }
-    /// Joins an event's waiting room. Joining again returns the same position. It verifies the position of an unverified join
-    /// with the caller's email address. Addresses that differ only by a +tag have one position, and the second gets `MAILBOX_JOINED`.
+    /// Joins an event's waiting room. Joining again returns the same position. It verifies the position of an
+    /// unverified join with the caller's email address. Addresses that differ only by a +tag have one position, and the
+    /// second gets `MAILBOX_JOINED`.
     ///
-    /// While many buyers join at once, proof of work is required: the answer is `CHALLENGE_REQUIRED` with a `challenge` (ALTCHA's protocol
-    /// v2), and the client repeats the request with the solution in the header `altcha`. Instead of computing, a client can send the
-    /// challenge without a solution from `wait_until` on. If the answer has the field `human_check`, a solution is not accepted, and the
-    /// client sends the response of the CAPTCHA widget in the header `human-check`.
+    /// While many buyers join at once, proof of work is required: the answer is `CHALLENGE_REQUIRED` with a `challenge`
+    /// (ALTCHA's protocol v2), and the client repeats the request with the solution in the header `altcha`. Instead of
+    /// computing, a client can send the challenge without a solution from `wait_until` on. If the answer has the field
+    /// `human_check`, a solution is not accepted, and the client sends the response of the CAPTCHA widget in the header
+    /// `human-check`.
     queue_join(): POST "/api/v1/queue/join" query queue::JoinQuery -> 200 queue::JoinAnswer {
         access: BUYERS, load: Join, scope: Live, domain: Service, key: Ledger, body: SMALL,
         sale: sale::queue::queue_join,
@@ -31,9 +35,10 @@ rows! { queue_rows:
     }
     /// Joins the waiting room of an event with `verify_at_turn`, with an email address instead of a sign-in.
     ///
-    /// The challenge is always required, as described for `queue_join`. The token can poll, but not reserve: when the status has
-    /// `verification: due`, the buyer signs in and calls `queue_join`. After the roster was closed, each join is answered with a new position,
-    /// and `queue_join` returns the best one of the address. A client that gets `CLIENT_LIMIT_EXCEEDED` or `QUEUE_FULL` signs in first.
+    /// The challenge is always required, as described for `queue_join`. The token can poll, but not reserve: when the
+    /// status has `verification: due`, the buyer signs in and calls `queue_join`. After the roster was closed, each
+    /// join is answered with a new position, and `queue_join` returns the best one of the address. A client that gets
+    /// `CLIENT_LIMIT_EXCEEDED` or `QUEUE_FULL` signs in first.
     ///
     /// It also gets `QUEUE_FULL` if the address's group has six entries. A buyer can verify at any earlier time:
     /// request such a sign-in code with `early`, so that it does not delay people whose turn is near. In the public
@@ -49,7 +54,8 @@ rows! { queue_rows:
         access: QueueToken, load: Poll, scope: Live, domain: QueueToken, key: Unbound, body: SMALL,
         sale: sale::queue::queue_status,
     }
-    /// The size of the caller's group: the entries whose addresses have the same private domain. The bearer token is the queue token.
+    /// The size of the caller's group: the entries whose addresses have the same private domain. The bearer token is
+    /// the queue token.
     ///
     /// Call it only if the join has returned a `group`, and not with every poll.
     queue_group(): GET "/api/v1/queue/group" -> 200 queue::GroupAnswer {
@@ -67,7 +73,8 @@ rows! { queue_rows:
         access: Public, load: Join, scope: Event, domain: Event, key: Unbound, body: SMALL,
         answer: services::sale::queue::submit_value::submit(client, id, json),
     }
-    /// Proves the caller's position in the draw. The bearer token is the queue token. `usher verify-draw` checks the answer.
+    /// Proves the caller's position in the draw. The bearer token is the queue token. `usher verify-draw` checks the
+    /// answer.
     queue_proof(): GET "/api/v1/queue/proof" -> 200 queue::ProofDocument {
         access: QueueToken, load: Browse, scope: QueueToken, domain: QueueToken, key: Unbound, body: SMALL,
         answer: handlers::queue::queue_proof(headers),

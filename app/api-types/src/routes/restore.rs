@@ -16,13 +16,14 @@ rows! { restore_rows:
         access: ORGANIZERS "`house` in the founder's house or in all houses", load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::restored::view::show(caller, query),
     }
-    /// Answers a question about the order with this id. Until then, the order is on hold. It also works after the shop has resumed.
+    /// Answers a question about the order with this id. Until then, the order is on hold. It also works after the shop
+    /// has resumed.
     restore_decide(id): POST "/api/v1/organizer/restore/decisions/{id}", json restore::RestoreAnswer -> 204 () {
         access: ORGANIZERS "`house` in the founder's house or in all houses", load: NeverShed, scope: NoEvent, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::restored::decide(audit, id, json),
     }
-    /// Resumes a restored shop: it sells, sends and refunds again. Lost orders are refunded, and their buyers get an email. Never resume a
-    /// copy that only tests a backup.
+    /// Resumes a restored shop: it sells, sends and refunds again. Lost orders are refunded, and their buyers get an
+    /// email. Never resume a copy that only tests a backup.
     restore_resume(): POST "/api/v1/organizer/restore/resume", json restore::ResumeShopRequest -> 204 () {
         access: ORGANIZERS "`house` in the founder's house or in all houses", load: NeverShed, scope: NoEvent, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::restored::resume(audit, json),

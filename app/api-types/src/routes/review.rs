@@ -18,7 +18,8 @@ rows! { review_rows:
         access: ORGANIZERS "`people`", load: Browse, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         answer: handlers::review::review_list(caller, id, query),
     }
-    /// Delays the delivery of the tickets of orders, or releases the orders. Both can be changed until the tickets are delivered.
+    /// Delays the delivery of the tickets of orders, or releases the orders. Both can be changed until the tickets are
+    /// delivered.
     review_decide(id): POST "/api/v1/events/{id}/review", json review::ReviewRequest -> 200 review::ReviewAnswer {
         access: ORGANIZERS "`people`", load: NeverShed, scope: Event, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::review::decide::decide(caller, audit, id, json),
@@ -33,8 +34,8 @@ rows! { review_rows:
         access: ORGANIZERS "`house`", load: NeverShed, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::review::rules::change(caller, audit, id, json),
     }
-    /// Tests rules on past events: for each risk signal, the number of flagged orders, and how many of their buyers attended. Changes
-    /// nothing.
+    /// Tests rules on past events: for each risk signal, the number of flagged orders, and how many of their buyers
+    /// attended. Changes nothing.
     review_trial(id): POST "/api/v1/events/{id}/review/trial", json review::ReviewTrialRequest -> 200 review::ReviewTrial {
         access: ORGANIZERS "`people`", load: Browse, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::review::trial::run(caller, id, json),

@@ -7,13 +7,15 @@ rows! { standby_rows:
         response: handlers::standby::standby_show(id),
         cached: true,
     }
-    /// Adds the caller to the waiting list of a sold-out event or area. A repeated request changes the requested tickets, and keeps the position.
+    /// Adds the caller to the waiting list of a sold-out event or area. A repeated request changes the requested
+    /// tickets, and keeps the position.
     standby_join(id): POST "/api/v1/events/{id}/standby", json standby::StandbyRequest -> 201 standby::StandbyEntryView {
         // The summary of an archived event is enough.
         access: BUYERS, load: Join, scope: Live, domain: Event, key: Bound, body: SMALL,
         answer: services::after_sale::standby::join::join(caller, id, json),
     }
-    /// Removes the caller from the waiting list, and releases the seats that are reserved for them. Repeating it changes nothing.
+    /// Removes the caller from the waiting list, and releases the seats that are reserved for them. Repeating it
+    /// changes nothing.
     standby_leave(id): DELETE "/api/v1/events/{id}/standby" -> 204 () {
         access: BUYERS, load: NeverShed, scope: Event, domain: Event, key: Unbound, body: SMALL,
         answer: services::after_sale::standby::join::leave(caller, id),

@@ -1,21 +1,22 @@
 //! Routes of tickets: downloads, transfers, returns and resale.
 
 rows! { tickets_rows:
-    /// The caller's valid tickets of a paid order as a PDF, one on each page. The recipient of a transfer gets the transferred tickets.
+    /// The caller's valid tickets of a paid order as a PDF, one on each page. The recipient of a transfer gets the
+    /// transferred tickets.
     order_tickets_pdf(id): GET "/api/v1/orders/{id}/tickets.pdf" query tickets::TicketsFileQuery -> 200 Bytes {
         access: ORDER_FILES "`customers`, or own sale", load: Browse, scope: Order, domain: Order, key: Unbound, body: SMALL,
         response: handlers::mails::order_tickets_pdf(caller, id, query),
         openapi: [file("application/pdf")],
     }
-    /// The event of a paid order as a calendar file, for holders of its tickets. The file of a cancelled event cancels the entry, also
-    /// after the refund.
+    /// The event of a paid order as a calendar file, for holders of its tickets. The file of a cancelled event cancels
+    /// the entry, also after the refund.
     order_calendar(id): GET "/api/v1/orders/{id}/event.ics" -> 200 Bytes {
         access: ORDER_FILES "`customers`, or own sale", load: Browse, scope: Order, domain: Order, key: Unbound, body: SMALL,
         response: handlers::mails::order_calendar(caller, id),
         openapi: [text("text/calendar")],
     }
-    /// Sends the tickets of a paid order again, to its buyer or to the recipient of a transfer. Requests by members of the house are
-    /// recorded in the audit log.
+    /// Sends the tickets of a paid order again, to its buyer or to the recipient of a transfer. Requests by members of
+    /// the house are recorded in the audit log.
     order_mail(id): POST "/api/v1/orders/{id}/mail" -> 202 orders::OrderStatusAnswer {
         access: ORDER_FILES "`customers`, or own sale", load: Mail, scope: Order, domain: Order, key: Bound, body: SMALL,
         answer: handlers::mails::order_mail(caller, audit, id),
@@ -25,8 +26,8 @@ rows! { tickets_rows:
         access: BUYERS, load: Poll, scope: NoEvent, domain: Service, key: Unbound, body: SMALL,
         answer: services::after_sale::history::lists::tickets(caller, query),
     }
-    /// A ticket, for its buyer, the event's staff and scanners. Staff and scanners can also use the id in its QR code. Without the right
-    /// `customers`, they get no code.
+    /// A ticket, for its buyer, the event's staff and scanners. Staff and scanners can also use the id in its QR code.
+    /// Without the right `customers`, they get no code.
     ticket_show(id): GET "/api/v1/tickets/{id}" -> 200 tickets::TicketView {
         access: TICKET_READERS "`tickets`, or own sale", load: Poll, scope: Ticket, domain: Ticket, key: Unbound, body: SMALL,
         answer: services::sale::tickets::show::show(caller, id),
@@ -47,13 +48,14 @@ rows! { tickets_rows:
         access: BUYERS, load: Poll, scope: NoEvent, domain: Service, key: Unbound, body: SMALL,
         answer: services::after_sale::holders::offers::list(caller),
     }
-    /// The pending transfer to which the link in an email refers. With the recipient's token, the answer includes the tickets and the
-    /// message.
+    /// The pending transfer to which the link in an email refers. With the recipient's token, the answer includes the
+    /// tickets and the message.
     ticket_offer_preview(): GET "/api/v1/ticket-offers/preview" query after_sale::OfferLinkQuery -> 200 after_sale::OfferPreview {
         access: Public, load: Browse, scope: NoEvent, domain: Service, key: Unbound, body: SMALL,
         response: handlers::after_sale::ticket_offer_preview(query, headers),
     }
-    /// Starts a transfer of tickets. The recipient gets an email, and the tickets stay with their holder until the transfer is accepted.
+    /// Starts a transfer of tickets. The recipient gets an email, and the tickets stay with their holder until the
+    /// transfer is accepted.
     ticket_offer_create(): POST "/api/v1/ticket-offers", json after_sale::OfferRequest -> 204 () {
         access: BUYERS, load: Mail, scope: Body, domain: Service, key: Bound, body: SMALL,
         answer: services::after_sale::holders::offers::create(caller, json),
@@ -65,7 +67,8 @@ rows! { tickets_rows:
         access: BUYERS, load: NeverShed, scope: Body, domain: Service, key: Bound, body: SMALL,
         answer: services::after_sale::holders::offers::withdraw(caller, json),
     }
-    /// Accepts transferred tickets, all or none. The caller becomes their holder and gets them by email, with new codes.
+    /// Accepts transferred tickets, all or none. The caller becomes their holder and gets them by email, with new
+    /// codes.
     ticket_offer_accept(): POST "/api/v1/ticket-offers/accept", json after_sale::AcceptRequest -> 204 () {
         access: BUYERS, load: NeverShed, scope: Body, domain: Service, key: Bound, body: SMALL,
         answer: services::after_sale::holders::offers::accept(caller, json),
@@ -102,7 +105,8 @@ rows! { tickets_rows:
         response: handlers::wallet::order_apple_wallet(caller, id, query),
         openapi: [file("application/vnd.apple.pkpass").file("application/vnd.apple.pkpasses")],
     }
-    /// Issues a new code for a ticket, for its holder (up to revision 20) or the box office (up to 200). Earlier codes become invalid.
+    /// Issues a new code for a ticket, for its holder (up to revision 20) or the box office (up to 200). Earlier codes
+    /// become invalid.
     ticket_renew(id): POST "/api/v1/tickets/{id}/renew", json tickets::RenewRequest -> 200 tickets::TicketView {
         access: ORDER_FILES "`people`", load: NeverShed, scope: Ticket, domain: Ticket, key: Bound, body: SMALL,
         answer: services::after_sale::holders::renew::renew(caller, id, json),

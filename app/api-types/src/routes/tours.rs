@@ -7,16 +7,17 @@ rows! { tours_rows:
         response: handlers::tours::tour_show(id),
         cached: true,
     }
-    /// Live figures of an event's tour: its nights, phases with their waiting rooms, sources and alerts. They are at most a second old
-    /// on a healthy node, and all callers share the answer.
+    /// Live figures of an event's tour: its nights, phases with their waiting rooms, sources and alerts. They are at
+    /// most a second old on a healthy node, and all callers share the answer.
     tour_live(id): GET "/api/v1/events/{id}/tour/live" -> 200 tour_live::LiveTour {
         access: EVENT_READERS "`figures`", load: NeverShed, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         response: handlers::live::tour_live(caller, id),
     }
-    /// Pauses or resumes all nights of an event's tour, which stops its phases too. The caller needs the right for every night.
+    /// Pauses or resumes all nights of an event's tour, which stops its phases too. The caller needs the right for
+    /// every night.
     ///
-    /// Repeat the request after an error. A night that was paused on its own stays paused, unless all were. A night that a repair has
-    /// paused is resumed only by `sale_change`.
+    /// Repeat the request after an error. A night that was paused on its own stays paused, unless all were. A night
+    /// that a repair has paused is resumed only by `sale_change`.
     tour_sale_change(id): PATCH "/api/v1/events/{id}/tour/sale", json phases::TourSaleRequest -> 204 () {
         access: ORGANIZERS "`sale`", load: NeverShed, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::phases::pause::change(caller, audit, id, json),
@@ -42,8 +43,8 @@ rows! { tours_rows:
         answer: services::back_office::phases::manage::change(caller, audit, id, number, json),
         openapi: [parameter("number", json!({"type": "integer", "format": "int32", "minimum": 1, "maximum": 8}))],
     }
-    /// Decides about a ballot whose `lost_draw` is `undecided`: repeats the published draw, or orders a new one. Sending the same
-    /// decision again has no effect.
+    /// Decides about a ballot whose `lost_draw` is `undecided`: repeats the published draw, or orders a new one.
+    /// Sending the same decision again has no effect.
     phase_lost_draw(id, number): POST "/api/v1/events/{id}/phases/{number}/lost-draw", json phases::LostDrawDecision -> 204 () {
         access: ORGANIZERS "`sale`", load: Reserve, scope: Event, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::phases::lost_draw::decide(caller, audit, id, number, json),
@@ -61,9 +62,9 @@ rows! { tours_rows:
         response: handlers::tours::phase_codes(caller, client, id, number),
         openapi: [text("text/csv").parameter("number", json!({"type": "integer", "format": "int32", "minimum": 1, "maximum": 8}))],
     }
-    /// Adds a file to the list of a phase. The body is CSV or a workbook, with a column of codes, member numbers (both `code` in
-    /// `columns`) or email addresses. A file is limited to 500,000 entries, and a phase to 20 files and 2,000,000 entries. Sending a file
-    /// again changes nothing.
+    /// Adds a file to the list of a phase. The body is CSV or a workbook, with a column of codes, member numbers (both
+    /// `code` in `columns`) or email addresses. A file is limited to 500,000 entries, and a phase to 20 files and
+    /// 2,000,000 entries. Sending a file again changes nothing.
     ///
     /// A repeated file returns `is_known`. Lines with a void status are left out. The `preview` can have these
     /// findings:

@@ -43,7 +43,8 @@ rows! { webhooks_rows:
         access: ORGANIZERS "`house`", load: Reserve, scope: NoEvent, domain: Absent, key: Bound, body: SMALL,
         answer: services::after_sale::subscriptions::replay::test(caller, audit, bound_key, id),
     }
-    /// Continues delivery from a time or a cursor: an earlier one repeats facts, a later one skips them. Or skips the one message that fails.
+    /// Continues delivery from a time or a cursor: an earlier one repeats facts, a later one skips them. Or skips the
+    /// one message that fails.
     ///
     /// A replay sends all kept facts from that point on that match the present filter, with their original ids,
     /// including those from before the webhook was created. `skip` gets `WEBHOOK_CHANGED` if that message has been

@@ -1,4 +1,5 @@
-//! Goal: `api/openapi.json`, which the program embeds, describes the route table and its types, and each row agrees with its types.
+//! Goal: `api/openapi.json`, which the program embeds, describes the route table and its types, and each row agrees
+//! with its types.
 //! Method: the document is generated from the rows, and compared with the file.
 
 mod operation;
@@ -167,7 +168,8 @@ fn every_row_agrees_with_its_path_and_its_types() {
     }
 }
 
-/// Routes of staff that are no `GET` and write no audit entry: three that change nothing, the scans, and three that are made for buyers.
+/// Routes of staff that are no `GET` and write no audit entry: three that change nothing, the scans, and three that are
+/// made for buyers.
 #[rustfmt::skip] // a list of names
 const WITHOUT_AUDIT: &[&str] = &[
     "guest_list_preview", "reseating", "review_trial", "gate_scans", "order_ticket_types", "order_voucher", "ticket_renew",

@@ -71,7 +71,8 @@ impl Operation {
             .problem("5XX", "The node cannot answer now")
     }
 
-    /// Adds the headers that follow from the row. They come last, because generated clients keep the order of parameters.
+    /// Adds the headers that follow from the row. They come last, because generated clients keep the order of
+    /// parameters.
     pub fn with_common_headers(mut self) -> Self {
         if self.row.arguments.contains(&"house") {
             self = self.header("Usher-House", HOUSE);

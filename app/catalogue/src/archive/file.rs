@@ -4,8 +4,8 @@
 //!  ├ magic, version ┼ frame: record, seal, parts per shard ┼ frame: keys ┼ frame: holdings ┼ frame: part … ┤
 //! ```
 //!
-//! A frame consists of length, CRC-32 and bytes. The parts of a shard are a snapshot of a ledger that has only this event, its
-//! *slice*. The record, the keys and the holdings of one person can be read without the rest.
+//! A frame consists of length, CRC-32 and bytes. The parts of a shard are a snapshot of a ledger that has only this
+//! event, its *slice*. The record, the keys and the holdings of one person can be read without the rest.
 
 use std::future::ready;
 use std::ops::Range;

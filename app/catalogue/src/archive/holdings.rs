@@ -1,4 +1,5 @@
-//! The orders and tickets of each person in an archived event, laid out so that a buyer's lists read a few kilobytes of its file.
+//! The orders and tickets of each person in an archived event, laid out so that a buyer's lists read a few kilobytes of
+//! its file.
 //!
 //! ```text
 //!  ├ number of buckets ┼ offset of each bucket, and of the end ┼ frame: number of buckets, bucket, entries … ┤
@@ -53,8 +54,8 @@ pub struct HeldTicket {
     pub is_passed_on: bool,
 }
 
-/// The time of an order in its buyer's list. If only the second is known, it is the end of that second, because clients may have
-/// seen the exact time and must not get an earlier one.
+/// The time of an order in its buyer's list. If only the second is known, it is the end of that second, because clients
+/// may have seen the exact time and must not get an earlier one.
 pub fn listed_at(order: &ledger::orders::Order) -> Timestamp {
     order.opened_at().min(order.ordered_at().plus_ms(999))
 }

@@ -7,8 +7,8 @@
 //!    └──────────────────────────── FinishRestore ──────────────────┘
 //! ```
 //!
-//! Each attempt to archive an event has a new *seal* number. All later commands, to the catalogue and to the shards, name it, so those
-//! that arrive late have no effect. The shards are brought in line by `services::archive`.
+//! Each attempt to archive an event has a new *seal* number. All later commands, to the catalogue and to the shards,
+//! name it, so those that arrive late have no effect. The shards are brought in line by `services::archive`.
 
 pub mod file;
 mod holdings;
@@ -56,7 +56,8 @@ pub struct Archive {
 }
 
 impl Archive {
-    /// Whether finished events are archived although no period is set. Clusters of earlier releases wait for their operator.
+    /// Whether finished events are archived although no period is set. Clusters of earlier releases wait for their
+    /// operator.
     pub fn is_default(&self) -> bool {
         self.is_default
     }

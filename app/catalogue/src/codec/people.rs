@@ -1,4 +1,5 @@
-//! The people's store in the log and in the snapshots of the system group, which it shares with the catalogue (ADR 0024).
+//! The people's store in the log and in the snapshots of the system group, which it shares with the catalogue (ADR
+//! 0024).
 
 use bytes::Bytes;
 use people::{People, PeopleCommand};

@@ -219,7 +219,8 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
         .map(|kind| v1::CataloguePart { kind: Some(kind) }.encode_to_vec().into())
 }
 
-/// Each complete document with its first owner, then an empty piece for each further owner; unfinished uploads come last.
+/// Each complete document with its first owner, then an empty piece for each further owner; unfinished uploads come
+/// last.
 fn pieces(documents: &Documents) -> impl Iterator<Item = Piece> + '_ {
     let complete = documents.iter().flat_map(move |(document, bytes)| {
         let mut pieces = Vec::new();

@@ -28,8 +28,8 @@ pub enum AccountConflict {
 }
 
 impl PaymentAccounts {
-    /// For each account of a node's settings, the index of its record. An account is recognized by its name in the settings, then by its
-    /// name in payments, and after a rename by the provider's id. No record is matched twice.
+    /// For each account of a node's settings, the index of its record. An account is recognized by its name in the
+    /// settings, then by its name in payments, and after a rename by the provider's id. No record is matched twice.
     fn indexes(&self, accounts: &[AccountSettings]) -> Vec<Option<usize>> {
         let rules: [fn(&RecordedAccount, &AccountSettings) -> bool; 3] = [
             |record, account| record.settings.name == account.name,
@@ -51,8 +51,8 @@ impl PaymentAccounts {
         indexes
     }
 
-    /// For each account of a node's settings, the name that it has in payments. `None` if the node must not use the account, because the
-    /// recorded one is another account at the provider, or has the other mode.
+    /// For each account of a node's settings, the name that it has in payments. `None` if the node must not use the
+    /// account, because the recorded one is another account at the provider, or has the other mode.
     pub fn names_in_payments(&self, accounts: &[AccountSettings]) -> Vec<Option<String>> {
         let matched = accounts.iter().zip(self.indexes(accounts));
         let names = matched.map(|(account, index)| match index.map(|it| &self.accounts[it]) {
@@ -105,7 +105,8 @@ impl PaymentAccounts {
         conflicts
     }
 
-    /// The record after the adoption of the accounts in `reports`. `None` if they differ, have a conflict, or change nothing.
+    /// The record after the adoption of the accounts in `reports`. `None` if they differ, have a conflict, or change
+    /// nothing.
     pub fn adopting(&self, reports: &[&SettingsReport]) -> Option<Self> {
         let agreed = agreed(reports)?;
         if !self.conflicts(&agreed).is_empty() {
@@ -150,8 +151,8 @@ impl PaymentAccounts {
     }
 }
 
-/// The accounts of all reports, with every id that some node could read, and with the removals that all of them list. `None` if the
-/// accounts differ.
+/// The accounts of all reports, with every id that some node could read, and with the removals that all of them list.
+/// `None` if the accounts differ.
 fn agreed(reports: &[&SettingsReport]) -> Option<SettingsReport> {
     let (first, others) = reports.split_first()?;
     let mut agreed = SettingsReport::clone(first);

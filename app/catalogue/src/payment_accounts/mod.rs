@@ -1,7 +1,8 @@
 //! The cluster's payment accounts, as the log has adopted them from the nodes' settings (ADR 0138).
 //!
-//! The record decides which accounts a house uses. It changes only when all nodes report the same accounts, and never so that payments
-//! lose their account, unless the operator has listed that account in `payments.removed_accounts`. No account is ever deleted from it.
+//! The record decides which accounts a house uses. It changes only when all nodes report the same accounts, and never
+//! so that payments lose their account, unless the operator has listed that account in `payments.removed_accounts`. No
+//! account is ever deleted from it.
 
 mod adoption;
 
@@ -11,13 +12,14 @@ use std::sync::Arc;
 pub use self::adoption::AccountConflict;
 use crate::{AccountMode, AccountSettings, Catalogue, CatalogueAcceptance, CatalogueOutcome, CatalogueRejection};
 
-/// The value of `payments.gateway` for a shop without a payment provider. Such an account has no payments, so any other can replace it.
+/// The value of `payments.gateway` for a shop without a payment provider. Such an account has no payments, so any other
+/// can replace it.
 pub const NO_PROVIDER: &str = "none";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordedAccount {
-    /// The name in the references of its payments. It stays when the settings rename the account, so that all payments, webhooks and lists
-    /// of one account at a provider have the same name.
+    /// The name in the references of its payments. It stays when the settings rename the account, so that all payments,
+    /// webhooks and lists of one account at a provider have the same name.
     pub name: String,
     /// The adopted settings. Their `name` and `fallback` are names in the settings.
     pub settings: AccountSettings,
@@ -33,7 +35,8 @@ pub struct PaymentAccounts {
     pub(crate) assigned: BTreeSet<String>,
     /// The accounts at which a node has made a call about a payment.
     pub(crate) paid: BTreeSet<String>,
-    /// Whether the cluster had events below [`crate::version::SHARED_SETTINGS`]. The first adoption then adds all accounts to `paid`.
+    /// Whether the cluster had events below [`crate::version::SHARED_SETTINGS`]. The first adoption then adds all
+    /// accounts to `paid`.
     pub(crate) has_earlier_payments: bool,
 }
 
@@ -73,8 +76,8 @@ impl PaymentAccounts {
         self.paid.contains(name)
     }
 
-    /// Whether an account has payments, or a house has ever had it as its first account or as its fallback. True for every name while
-    /// nothing is recorded.
+    /// Whether an account has payments, or a house has ever had it as its first account or as its fallback. True for
+    /// every name while nothing is recorded.
     pub fn may_have_been_used(&self, name: &str) -> bool {
         !self.is_recorded() || self.assigned.contains(name) || self.has_payments(name)
     }

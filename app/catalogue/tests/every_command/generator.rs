@@ -1,5 +1,5 @@
-//! Generator of catalogue commands. Ids come from small sets and versions from the present state, so that commands meet each other;
-//! some values are stale, invalid or extreme.
+//! Generator of catalogue commands. Ids come from small sets and versions from the present state, so that commands meet
+//! each other; some values are stale, invalid or extreme.
 
 use bytes::Bytes;
 use catalogue::alarms::{Alarm, AlarmKind, CAUSE_BYTES_MAX};
@@ -19,7 +19,8 @@ use ledger::seat_list::SeatList;
 use ledger::{BuyerId, EventId, Money, SeatNo, SectionNo, ShardId, Timestamp, examples};
 use people::HouseId;
 
-/// Declares [`Kind`]. A command that is missing in the list does not compile, and neither does a kind that is not generated.
+/// Declares [`Kind`]. A command that is missing in the list does not compile, and neither does a kind that is not
+/// generated.
 macro_rules! kinds {
     ($($kind:ident),* $(,)?) => {
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

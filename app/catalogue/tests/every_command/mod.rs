@@ -1,7 +1,8 @@
-//! Goal: `apply` of the catalogue is total, keeps the invariants, changes nothing when it rejects, and survives snapshots.
+//! Goal: `apply` of the catalogue is total, keeps the invariants, changes nothing when it rejects, and survives
+//! snapshots.
 //!
-//! Method: seeded random sequences of all commands against small stores, at cluster version 4, at version 5 and across the raise.
-//! `USHER_PROPERTY_SECONDS` sets the length of a longer run, and `USHER_PROPERTY_SEED` its first seed.
+//! Method: seeded random sequences of all commands against small stores, at cluster version 4, at version 5 and across
+//! the raise. `USHER_PROPERTY_SECONDS` sets the length of a longer run, and `USHER_PROPERTY_SEED` its first seed.
 
 mod archive;
 mod areas;

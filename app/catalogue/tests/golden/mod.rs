@@ -1,8 +1,8 @@
-//! Goal: a newer release decodes what an older one wrote about events, nodes, keys and people, and replicas of both releases
-//! encode identically.
+//! Goal: a newer release decodes what an older one wrote about events, nodes, keys and people, and replicas of both
+//! releases encode identically.
 //!
-//! Method: text files with the encoding of each example in hexadecimal digits, one a line. New examples are added at the end of
-//! their list. If a line does not match any more, the format has changed: revert the change.
+//! Method: text files with the encoding of each example in hexadecimal digits, one a line. New examples are added at
+//! the end of their list. If a line does not match any more, the format has changed: revert the change.
 
 mod alarms;
 mod archive;

@@ -1,5 +1,5 @@
-//! The settings `mail.smtp` and `mail.from`: where the mail server is, how the connection is encrypted, who logs in, and who
-//! sends.
+//! The settings `mail.smtp` and `mail.from`: where the mail server is, how the connection is encrypted, who logs in,
+//! and who sends.
 
 use std::net::IpAddr;
 
@@ -45,8 +45,8 @@ pub struct ServerAddress {
 }
 
 impl ServerAddress {
-    /// Parses `smtps://user:password@host:port`, or `smtp://` with `?tls=required`, `?tls=opportunistic` or `?tls=none`.
-    /// Without one of these, a server on another machine has to offer STARTTLS.
+    /// Parses `smtps://user:password@host:port`, or `smtp://` with `?tls=required`, `?tls=opportunistic` or
+    /// `?tls=none`. Without one of these, a server on another machine has to offer STARTTLS.
     ///
     /// # Errors
     /// What is wrong. The text does not contain the address, which may contain a password.
@@ -100,7 +100,8 @@ fn decoded(text: &str) -> String {
     percent_decode_str(text).decode_utf8_lossy().into_owned()
 }
 
-/// Parses a sender: `tickets@example.org`, or with a name, which needs no quotes: `Smith, Jones & Co <tickets@example.org>`.
+/// Parses a sender: `tickets@example.org`, or with a name, which needs no quotes:
+/// `Smith, Jones & Co <tickets@example.org>`.
 pub(super) fn sender(text: &str) -> Result<Mailbox, String> {
     let (name, address) = match text.trim().strip_suffix('>') {
         Some(rest) => rest.rsplit_once('<').ok_or("has > without <")?,

@@ -168,7 +168,8 @@ impl Smtp {
         let Err(failure) = self.deliver(&to, &content, wait).await else {
             return MailAnswer::Sent;
         };
-        // An address of the mail with other than ASCII letters adds parameters to `MAIL FROM`, which the server may refuse.
+        // An address of the mail with other than ASCII letters adds parameters to `MAIL FROM`, which the server may
+        // refuse.
         let is_ascii = |address: &Address| AsRef::<str>::as_ref(address).is_ascii();
         let is_plain = is_ascii(&to) && content.is_ascii();
         let adds_parameters = !is_plain && is_ascii(&self.from.email);
@@ -180,9 +181,9 @@ impl Smtp {
         }
     }
 
-    /// Uses an idle session if there is one. Servers end sessions that were idle or have had their share of mails, with any reply or
-    /// none, so a failure of its first command is repeated in a new session. The server has seen nothing of the mail by then, so it
-    /// cannot arrive twice.
+    /// Uses an idle session if there is one. Servers end sessions that were idle or have had their share of mails, with
+    /// any reply or none, so a failure of its first command is repeated in a new session. The server has seen nothing
+    /// of the mail by then, so it cannot arrive twice.
     async fn deliver(&self, to: &Address, content: &[u8], wait: Duration) -> Result<(), Failure> {
         if let Some(session) = self.idle.take() {
             match self.deliver_in(session, to, content, wait).await {
@@ -196,7 +197,8 @@ impl Smtp {
         self.deliver_in(session, to, content, wait).await
     }
 
-    /// The session is kept after a refused mail too. Otherwise each bad address would cost a login, and providers limit logins.
+    /// The session is kept after a refused mail too. Otherwise each bad address would cost a login, and providers limit
+    /// logins.
     async fn deliver_in(
         &self,
         mut session: Session,

@@ -1,5 +1,6 @@
-//! A session with a mail server, step by step, so that it is known in which step a mail was refused. Replies mean different
-//! things in different steps: after `AUTH` a 5xx is about the login, after `RCPT TO` often about the recipient.
+//! A session with a mail server, step by step, so that it is known in which step a mail was refused. Replies mean
+//! different things in different steps: after `AUTH` a 5xx is about the login, after `RCPT TO` often about the
+//! recipient.
 
 use std::fmt;
 use std::path::PathBuf;
@@ -19,8 +20,9 @@ use super::address::{Encryption, ServerAddress};
 /// Longest wait for a reply on which no mail depends.
 const CLEAN_UP_MAX: Duration = Duration::from_secs(5);
 
-/// Longest waits. RFC 5321 §4.5.3.2 asks for five minutes for each reply and ten for the last one, which is too long for a code
-/// that somebody waits for. The last wait is the longest, because a mail whose last reply is lost is sent twice.
+/// Longest waits. RFC 5321 §4.5.3.2 asks for five minutes for each reply and ten for the last one, which is too long
+/// for a code that somebody waits for. The last wait is the longest, because a mail whose last reply is lost is sent
+/// twice.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Patience {
     /// For each of the server's IP addresses.
@@ -29,7 +31,8 @@ pub(super) struct Patience {
     pub greet: Duration,
     pub reply: Duration,
     pub accept: Duration,
-    /// For the reply to `RCPT TO` in a mail's first try. A server can stall on it while it looks up the recipient's domain.
+    /// For the reply to `RCPT TO` in a mail's first try. A server can stall on it while it looks up the recipient's
+    /// domain.
     pub first_recipient: Duration,
 }
 
@@ -255,8 +258,8 @@ impl Session {
         within(self.patience.reply, step, answer).await
     }
 
-    /// Sends a mail to one recipient, and waits at most `recipient_wait` for the reply about it. After an error, the session can only be
-    /// reset or ended.
+    /// Sends a mail to one recipient, and waits at most `recipient_wait` for the reply about it. After an error, the
+    /// session can only be reset or ended.
     pub(super) async fn deliver(
         &mut self,
         from: &Address,

@@ -1,8 +1,8 @@
 //! Classification of SMTP failures into permanent and temporary ones.
 //!
-//! Only a refusal that is certainly about the recipient ends a mail. Everything else can be removed by somebody (a wrong
-//! password, an unverified sender, a used-up quota, a filter), so the mail stays due. The step decides whether other mails
-//! have to wait: no reply does, because providers use the same codes for a bad address and for a quota.
+//! Only a refusal that is certainly about the recipient ends a mail. Everything else can be removed by somebody (a
+//! wrong password, an unverified sender, a used-up quota, a filter), so the mail stays due. The step decides whether
+//! other mails have to wait: no reply does, because providers use the same codes for a bad address and for a quota.
 //!
 //! The codes are those of RFC 5321 §4.2.3, RFC 3463 with IANA's registry, and RFC 4954 §6. The replies in the tests are
 //! documented by the providers.
@@ -10,9 +10,9 @@
 use super::session::{Cause, Failure, Step};
 use crate::{MailAnswer, Obstacle};
 
-/// Enhanced codes of a permanent refusal that are only about the recipient's address: no such mailbox, no such domain, invalid
-/// syntax, moved, a domain without mail. Others of the same group have second meanings at large providers: 5.1.90 is a quota,
-/// 5.2.1 also a rate, 5.2.252 a wrong sender.
+/// Enhanced codes of a permanent refusal that are only about the recipient's address: no such mailbox, no such domain,
+/// invalid syntax, moved, a domain without mail. Others of the same group have second meanings at large providers:
+/// 5.1.90 is a quota, 5.2.1 also a rate, 5.2.252 a wrong sender.
 const NO_SUCH_RECIPIENT: [&str; 5] = ["5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10"];
 
 /// Texts of mail servers without enhanced codes, whose 550 alone can also mean that the sender has not logged in.

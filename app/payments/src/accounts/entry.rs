@@ -12,22 +12,23 @@ use crate::PaymentGateway;
 pub(super) struct Entry {
     /// The account's settings. Their field `id` is empty, because the provider states the id later.
     settings: AccountSettings,
-    /// The gateway through which this account's payment provider is called. The payment references that it returns are the provider's own
-    /// ids, without the account's name as a prefix.
+    /// The gateway through which this account's payment provider is called. The payment references that it returns are
+    /// the provider's own ids, without the account's name as a prefix.
     pub(super) gateway: Arc<dyn PaymentGateway>,
     /// The provider's id of the account. It is set once the provider has answered [`PaymentGateway::account_id`].
     pub(super) id: OnceLock<Option<String>>,
     names: NameList,
 }
 
-/// A cache of the [`Account`] values for one configured payment account. Stored payments can refer to the account by different names, for
-/// example after a rename, and the cache has one value for each name. The list only grows, so callers can borrow from it without a lock.
+/// A cache of the [`Account`] values for one configured payment account. Stored payments can refer to the account by
+/// different names, for example after a rename, and the cache has one value for each name. The list only grows, so
+/// callers can borrow from it without a lock.
 #[derive(Default)]
 struct NameList(OnceLock<Box<(Account, NameList)>>);
 
 impl Entry {
-    /// Creates the entry for one payment account in the node's settings. `houses` are the houses that use the account. If `houses` contains
-    /// `None`, the account also serves every house that is not assigned to any account.
+    /// Creates the entry for one payment account in the node's settings. `houses` are the houses that use the account.
+    /// If `houses` contains `None`, the account also serves every house that is not assigned to any account.
     pub(super) fn new(
         name: String,
         gateway: Arc<dyn PaymentGateway>,
@@ -63,8 +64,9 @@ impl Entry {
         }
     }
 
-    /// Returns this payment account under the name `name`. The returned gateway adds `name` as a prefix to the provider's payment ids, so
-    /// that a stored id shows its account. No prefix is added if `name` is that of the default account.
+    /// Returns this payment account under the name `name`. The returned gateway adds `name` as a prefix to the
+    /// provider's payment ids, so that a stored id shows its account. No prefix is added if `name` is that of the
+    /// default account.
     pub(super) fn under(&self, name: &str) -> &Account {
         let new = || {
             let gateway: Arc<dyn PaymentGateway> = match name {

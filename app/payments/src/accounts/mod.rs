@@ -1,9 +1,10 @@
 //! The cluster's accounts at payment providers, and the houses that use them (ADR 0138).
 //!
-//! A payment stays with the account at which it began, because its stored payment method and its reference contain that account's name.
+//! A payment stays with the account at which it began, because its stored payment method and its reference contain that
+//! account's name.
 //!
-//! Each node's settings say how to connect to the providers. The replicated log records which account each house uses, and under which
-//! name. Until the log has recorded any accounts, the node's settings decide this as well.
+//! Each node's settings say how to connect to the providers. The replicated log records which account each house uses,
+//! and under which name. Until the log has recorded any accounts, the node's settings decide this as well.
 
 mod entry;
 mod named;
@@ -22,10 +23,12 @@ use self::entry::Entry;
 use self::view::View;
 use crate::{AccountMode, Checkout, PaymentGateway};
 
-/// An account at a payment provider. The payment references that its gateway takes and returns include the account's name.
+/// An account at a payment provider. The payment references that its gateway takes and returns include the account's
+/// name.
 #[derive(Clone)]
 pub struct Account {
-    /// The name by which stored payments refer to the account. If the account was renamed in the settings, this is still its original name.
+    /// The name by which stored payments refer to the account. If the account was renamed in the settings, this is
+    /// still its original name.
     pub name: String,
     pub gateway: Arc<dyn PaymentGateway>,
     is_called: Arc<AtomicBool>,
@@ -47,19 +50,20 @@ pub struct NamedAccount {
     pub name: String,
     pub gateway: Arc<dyn PaymentGateway>,
     pub fallback: Option<String>,
-    /// The houses that use this payment account as their primary account. If the list contains `None`, the account also serves every house
-    /// that is not assigned to any account.
+    /// The houses that use this payment account as their primary account. If the list contains `None`, the account also
+    /// serves every house that is not assigned to any account.
     pub houses: Vec<Option<u128>>,
 }
 
-/// All payment accounts of a node. Clones share their state. Converting a single gateway gives a set with only the default account.
+/// All payment accounts of a node. Clones share their state. Converting a single gateway gives a set with only the
+/// default account.
 #[derive(Clone)]
 pub struct Accounts {
     /// The configured accounts: the default account first, then the others sorted by name.
     entries: Arc<[Entry]>,
     view: Arc<RwLock<View>>,
-    /// Names of the payment accounts that the operator has listed in the setting `payments.removed_accounts`. Normally, every account that
-    /// has payments must be configured on the node. These accounts are exempt from that check.
+    /// Names of the payment accounts that the operator has listed in the setting `payments.removed_accounts`. Normally,
+    /// every account that has payments must be configured on the node. These accounts are exempt from that check.
     pub removed: Vec<String>,
 }
 
@@ -76,9 +80,9 @@ impl<G: PaymentGateway> From<Arc<G>> for Accounts {
 }
 
 impl Accounts {
-    /// Builds the set of a node's payment accounts from the default account and the `named` accounts. `fallback` is the name of the account
-    /// that stands in for the default account. The caller must have checked that account names are unique, and that every account named as
-    /// a fallback exists.
+    /// Builds the set of a node's payment accounts from the default account and the `named` accounts. `fallback` is the
+    /// name of the account that stands in for the default account. The caller must have checked that account names are
+    /// unique, and that every account named as a fallback exists.
     pub fn new(default: Arc<dyn PaymentGateway>, fallback: Option<String>, mut named: Vec<NamedAccount>) -> Self {
         named.sort_by(|one, other| one.name.cmp(&other.name));
         let houses: &[Option<u128>] = if named.iter().any(|it| it.houses.contains(&None)) {
@@ -103,16 +107,17 @@ impl Accounts {
         self.view.read().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Recalculates the name under which each configured payment account is used, and the houses that use it. `recorded` holds the accounts
-    /// in the replicated log. If it is `None`, the accounts from the previous call are used.
+    /// Recalculates the name under which each configured payment account is used, and the houses that use it.
+    /// `recorded` holds the accounts in the replicated log. If it is `None`, the accounts from the previous call are
+    /// used.
     fn renew_view(&self, recorded: Option<Arc<PaymentAccounts>>) {
         let mut view = self.view.write().unwrap_or_else(PoisonError::into_inner);
         let recorded = recorded.unwrap_or_else(|| view.recorded.clone());
         *view = View::new(&self.entries, recorded);
     }
 
-    /// Adopts the accounts that the replicated log has recorded. From now on they decide which account each house uses, and under which
-    /// name.
+    /// Adopts the accounts that the replicated log has recorded. From now on they decide which account each house uses,
+    /// and under which name.
     pub fn follow(&self, recorded: Arc<PaymentAccounts>) {
         let is_known = Arc::ptr_eq(&self.view().recorded, &recorded);
         if !is_known {
@@ -147,14 +152,14 @@ impl Accounts {
         }
     }
 
-    /// Returns the default account, which the section `[payments]` configures. This method does not check whether the node may use the
-    /// account, so call [`Self::get`] to process a payment.
+    /// Returns the default account, which the section `[payments]` configures. This method does not check whether the
+    /// node may use the account, so call [`Self::get`] to process a payment.
     pub fn default_account(&self) -> &Account {
         self.entries[0].under(DEFAULT_ACCOUNT)
     }
 
-    /// Returns the payment account that stored payments refer to as `name`. Returns `None` if this node must not use the account, for one
-    /// of these reasons:
+    /// Returns the payment account that stored payments refer to as `name`. Returns `None` if this node must not use
+    /// the account, for one of these reasons:
     ///
     /// - The node's settings lack the account.
     /// - The node's provider, account id or mode differs from the one that the replicated log has recorded.
@@ -170,21 +175,24 @@ impl Accounts {
         account
     }
 
-    /// Looks up an account that no payment needs yet, such as a fallback. A missing one does not count for [`Self::has_refused`].
+    /// Looks up an account that no payment needs yet, such as a fallback. A missing one does not count for
+    /// [`Self::has_refused`].
     fn usable(&self, view: &View, name: &str) -> Option<&Account> {
         Some(self.entries[*view.indexes.get(name)?].under(name))
     }
 
-    /// Whether this node has refused a request for a payment account that the replicated log has recorded but the node cannot use. If so,
-    /// another node should take over the payments. The flag is reset when the recorded accounts change.
+    /// Whether this node has refused a request for a payment account that the replicated log has recorded but the node
+    /// cannot use. If so, another node should take over the payments. The flag is reset when the recorded accounts
+    /// change.
     pub fn has_refused(&self) -> bool {
         self.view().has_refused.load(Ordering::Relaxed)
     }
 
-    /// Whether money may have moved at the payment account `name`. That is so if the account has payments, or if it is or was a house's
-    /// primary or fallback account.
+    /// Whether money may have moved at the payment account `name`. That is so if the account has payments, or if it is
+    /// or was a house's primary or fallback account.
     ///
-    /// `recorded` holds the accounts in the replicated log. It can come from an old backup, so this node's settings are checked as well.
+    /// `recorded` holds the accounts in the replicated log. It can come from an old backup, so this node's settings are
+    /// checked as well.
     pub fn may_have_been_used(&self, name: &str, recorded: &PaymentAccounts) -> bool {
         let index = self.view().indexes.get(name).copied();
         let own = index.map(|index| self.entries[index].name());
@@ -193,12 +201,13 @@ impl Accounts {
         is_assigned || recorded.may_have_been_used(name)
     }
 
-    /// Checks that this node can use every payment account that may have payments. The check scans all payments in `ledger`. It also covers
-    /// the accounts that the replicated log has recorded as used, because the ledger may have lost their payments.
+    /// Checks that this node can use every payment account that may have payments. The check scans all payments in
+    /// `ledger`. It also covers the accounts that the replicated log has recorded as used, because the ledger may have
+    /// lost their payments.
     ///
     /// # Errors
-    /// The node's settings lack such an account or configure a different account in its place, and `payments.removed_accounts` does not
-    /// list it.
+    /// The node's settings lack such an account or configure a different account in its place, and
+    /// `payments.removed_accounts` does not list it.
     pub fn check_none_is_missing(&self, ledger: &Ledger) -> Result<(), String> {
         self.check_no_conflict()?;
         let recorded = self.view().recorded.clone();
@@ -216,8 +225,8 @@ impl Accounts {
         }
     }
 
-    /// Checks the node's settings against the payment accounts that the replicated log has recorded. It fails if an account that is still
-    /// needed is missing, or if a different account is configured in its place.
+    /// Checks the node's settings against the payment accounts that the replicated log has recorded. It fails if an
+    /// account that is still needed is missing, or if a different account is configured in its place.
     fn check_no_conflict(&self) -> Result<(), String> {
         let recorded = self.view().recorded.clone();
         let mut conflicts = recorded.conflicts(&self.report()).into_iter();
@@ -225,8 +234,8 @@ impl Accounts {
         conflict.map_or(Ok(()), |it| Err(it.to_string()))
     }
 
-    /// Whether the operator has listed a payment account in `payments.removed_accounts`. `name` is the account's name in stored payments.
-    /// If the account was renamed, the setting may list either its old or its new name.
+    /// Whether the operator has listed a payment account in `payments.removed_accounts`. `name` is the account's name
+    /// in stored payments. If the account was renamed, the setting may list either its old or its new name.
     pub fn is_removed(&self, name: &str) -> bool {
         let is_recorded = self.view().recorded.get(name).is_some_and(|it| it.is_removed);
         is_recorded || self.removed.iter().any(|it| it == name)
@@ -243,8 +252,8 @@ impl Accounts {
         Ok(&*account.gateway)
     }
 
-    /// Iterates over the payment accounts that this node may use. The default account comes first, and the others are sorted by their name
-    /// in the settings.
+    /// Iterates over the payment accounts that this node may use. The default account comes first, and the others are
+    /// sorted by their name in the settings.
     pub fn iter(&self) -> impl Iterator<Item = &Account> {
         let view = self.view();
         let named = self.entries.iter().zip(&view.names);
@@ -263,8 +272,8 @@ impl Accounts {
         self.view().has_named
     }
 
-    /// Returns a house's primary payment account, and its fallback account if it has one. If this node can use only the fallback, the
-    /// fallback is returned as the primary account.
+    /// Returns a house's primary payment account, and its fallback account if it has one. If this node can use only the
+    /// fallback, the fallback is returned as the primary account.
     ///
     /// # Errors
     /// This node can use neither account. The error is the name of the primary account.
@@ -299,8 +308,8 @@ impl Accounts {
         self.usable(&view, view.fallbacks.get(&account.name)?)
     }
 
-    /// Returns the payment account whose webhooks arrive at `/webhooks/payments/{name}`. For the default account, `name` is the name of its
-    /// provider. A renamed account is found under both its old and its new name.
+    /// Returns the payment account whose webhooks arrive at `/webhooks/payments/{name}`. For the default account,
+    /// `name` is the name of its provider. A renamed account is found under both its old and its new name.
     pub fn of_webhook(&self, name: &str) -> Option<&Account> {
         let view = self.view();
         let index = match name {

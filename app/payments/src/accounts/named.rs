@@ -1,5 +1,6 @@
-//! A gateway wrapper for a payment account other than the default account. It adds the account's name as a prefix to the payment references
-//! that come from the provider, and removes the prefix from references that are sent to the provider.
+//! A gateway wrapper for a payment account other than the default account. It adds the account's name as a prefix to
+//! the payment references that come from the provider, and removes the prefix from references that are sent to the
+//! provider.
 
 use std::sync::Arc;
 
@@ -32,15 +33,16 @@ impl Named {
         Self { name, inner }
     }
 
-    /// Prefixes a payment reference with the account's name. An empty reference, which means that the id is unknown, stays empty.
+    /// Prefixes a payment reference with the account's name. An empty reference, which means that the id is unknown,
+    /// stays empty.
     fn add_name(&self, reference: &mut PaymentRef) {
         if !reference.is_empty() {
             *reference = PaymentRef::new(&self.name, reference);
         }
     }
 
-    /// Prefixes a dispute's id with the name of the payment account if the dispute is a bounce. A bounce is a payment that has failed after
-    /// it was accepted. A dispute is a bounce if its id equals the id of the payment `reference`.
+    /// Prefixes a dispute's id with the name of the payment account if the dispute is a bounce. A bounce is a payment
+    /// that has failed after it was accepted. A dispute is a bounce if its id equals the id of the payment `reference`.
     fn add_name_to_bounce(&self, dispute: &mut Dispute, reference: &PaymentRef) {
         if !dispute.id.is_empty() && dispute.id == reference.id() {
             dispute.id = PaymentRef::new(&self.name, &dispute.id).into();

@@ -1,5 +1,5 @@
-//! Matching of a node's configured payment accounts with the accounts recorded in the replicated log. The result says under which name each
-//! account is used, and by which houses.
+//! Matching of a node's configured payment accounts with the accounts recorded in the replicated log. The result says
+//! under which name each account is used, and by which houses.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,26 +10,28 @@ use catalogue::payment_accounts::PaymentAccounts;
 
 use super::entry::Entry;
 
-/// The payment accounts in this node's settings, matched with the accounts that the replicated log has recorded. Accounts are identified by
-/// the names that stored payments use. These names stay the same when an operator renames an account in the settings.
+/// The payment accounts in this node's settings, matched with the accounts that the replicated log has recorded.
+/// Accounts are identified by the names that stored payments use. These names stay the same when an operator renames an
+/// account in the settings.
 pub(super) struct View {
     pub(super) recorded: Arc<PaymentAccounts>,
-    /// The payment accounts in this node's settings, with the account ids that the node has fetched from the providers so far.
+    /// The payment accounts in this node's settings, with the account ids that the node has fetched from the providers
+    /// so far.
     pub(super) own: Vec<AccountSettings>,
-    /// For each payment account in `own`, the name by which stored payments refer to it. An item is `None` if this node must not use that
-    /// account.
+    /// For each payment account in `own`, the name by which stored payments refer to it. An item is `None` if this node
+    /// must not use that account.
     pub(super) names: Vec<Option<String>>,
     /// Maps an account name in stored payments to the index of the matching configured account in `own`.
     pub(super) indexes: BTreeMap<String, usize>,
-    /// The name of each house's primary payment account, by house id. The entry with the key `None` applies to every house that has no
-    /// entry of its own.
+    /// The name of each house's primary payment account, by house id. The entry with the key `None` applies to every
+    /// house that has no entry of its own.
     pub(super) firsts: BTreeMap<Option<u128>, String>,
     pub(super) fallbacks: BTreeMap<String, String>,
-    /// Whether there is any payment account other than the default account, either in this node's settings or in the cluster's replicated
-    /// log.
+    /// Whether there is any payment account other than the default account, either in this node's settings or in the
+    /// cluster's replicated log.
     pub(super) has_named: bool,
-    /// Whether this node has refused a request because it cannot use a payment account that is recorded in the replicated log. If so,
-    /// another node should take over the payments.
+    /// Whether this node has refused a request because it cannot use a payment account that is recorded in the
+    /// replicated log. If so, another node should take over the payments.
     pub(super) has_refused: AtomicBool,
 }
 

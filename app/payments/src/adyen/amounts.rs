@@ -13,8 +13,8 @@ fn further_decimals(currency: &str) -> i8 {
     }
 }
 
-/// Converts minor units into Adyen's unit: 500 ISK become 50,000. Returns `None` if that unit cannot express the amount, such as 10.50 IDR,
-/// for which Adyen has no decimals.
+/// Converts minor units into Adyen's unit: 500 ISK become 50,000. Returns `None` if that unit cannot express the
+/// amount, such as 10.50 IDR, for which Adyen has no decimals.
 pub(super) fn to_adyen(Money(amount): Money, currency: &str) -> Option<u64> {
     match further_decimals(currency) {
         0 => Some(amount),
@@ -23,8 +23,9 @@ pub(super) fn to_adyen(Money(amount): Money, currency: &str) -> Option<u64> {
     }
 }
 
-/// Converts an amount from Adyen's unit into the currency's minor units (ISO 4217), with rounding. Example: Adyen uses two decimals for
-/// ISK, although the currency has none. Adyen's amount 50,050 means 500.50 ISK, which is rounded to 501.
+/// Converts an amount from Adyen's unit into the currency's minor units (ISO 4217), with rounding. Example: Adyen uses
+/// two decimals for ISK, although the currency has none. Adyen's amount 50,050 means 500.50 ISK, which is rounded
+/// to 501.
 pub(super) fn from_adyen(amount: u64, currency: &str) -> Money {
     Money(match further_decimals(currency) {
         0 => amount,
@@ -33,7 +34,8 @@ pub(super) fn from_adyen(amount: u64, currency: &str) -> Money {
     })
 }
 
-/// Builds the JSON object for an amount in a request to Adyen. Returns `None` if Adyen's unit cannot express the amount.
+/// Builds the JSON object for an amount in a request to Adyen. Returns `None` if Adyen's unit cannot express the
+/// amount.
 pub(super) fn write(amount: Money, currency: &str) -> Option<Value> {
     Some(json!({"currency": currency, "value": to_adyen(amount, currency)?}))
 }

@@ -33,7 +33,8 @@ const REPORT_LIMITS: Limits = Limits {
 
 struct Servers {
     checkout: Client,
-    /// The path of the setting `payments.url`, which precedes the path of each Checkout API request. It is `/checkout` for live accounts.
+    /// The path of the setting `payments.url`, which precedes the path of each Checkout API request. It is `/checkout`
+    /// for live accounts.
     prefix: String,
     reports: Client,
     mode: AccountMode,

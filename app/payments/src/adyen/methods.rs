@@ -1,9 +1,10 @@
-//! The payment methods that Adyen's hosted page may offer. Methods that take days to complete, or that need the buyer's address, are
-//! excluded.
+//! The payment methods that Adyen's hosted page may offer. Methods that take days to complete, or that need the buyer's
+//! address, are excluded.
 
 use crate::SettingError;
 
-/// Payment methods that first only reserve the money, which a separate call then captures. `scheme` is Adyen's name for cards.
+/// Payment methods that first only reserve the money, which a separate call then captures. `scheme` is Adyen's name for
+/// cards.
 const CAPTURED_BY_CALL: [&str; 7] = [
     "scheme",
     "applepay",
@@ -30,10 +31,11 @@ pub(super) fn chosen(names: Option<&[String]>) -> Result<Vec<&'static str>, Sett
     })
 }
 
-/// Whether the payment method named in a webhook takes the money at authorization, so that no separate capture is needed.
+/// Whether the payment method named in a webhook takes the money at authorization, so that no separate capture is
+/// needed.
 ///
-/// Returns `false` for an unknown method, because that is the safer mistake. If Adyen refuses a needless capture, the buyer gets the money
-/// back. If a necessary capture were skipped, the buyer would get the tickets without paying.
+/// Returns `false` for an unknown method, because that is the safer mistake. If Adyen refuses a needless capture, the
+/// buyer gets the money back. If a necessary capture were skipped, the buyer would get the tickets without paying.
 pub(super) fn is_captured_at_once(method: &str) -> bool {
     CAPTURED_AT_ONCE.contains(&method) || method.starts_with("bcmc_")
 }

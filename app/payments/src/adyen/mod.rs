@@ -1,12 +1,12 @@
 //! Gateway to Adyen. Each payment attempt is one session of Adyen's Hosted Checkout (ADR 0138).
 //!
-//! Adyen has no API for looking up a payment. Its responses only confirm that a call was received, and results arrive by webhook
-//! (`webhook.rs`). Until a webhook states the payment's id, the attempt has a provisional reference, made of the session's id and expiry. A
-//! session cannot be ended early, so cancelling it succeeds only after it has expired.
+//! Adyen has no API for looking up a payment. Its responses only confirm that a call was received, and results arrive
+//! by webhook (`webhook.rs`). Until a webhook states the payment's id, the attempt has a provisional reference, made of
+//! the session's id and expiry. A session cannot be ended early, so cancelling it succeeds only after it has expired.
 //!
-//! Usher captures a payment with a separate call, so that the money is taken only after the seats are sold. Some payment methods take the
-//! money at once instead (`methods.rs`). Usher cancels a payment with Adyen's *reversal* request, which refunds the payment if it was
-//! already captured.
+//! Usher captures a payment with a separate call, so that the money is taken only after the seats are sold. Some
+//! payment methods take the money at once instead (`methods.rs`). Usher cancels a payment with Adyen's *reversal*
+//! request, which refunds the payment if it was already captured.
 //!
 //! This gateway has only been tested against a stand-in, not against Adyen's test or live service.
 //! Adyen's documentation does not settle these assumptions:
@@ -72,8 +72,8 @@ pub struct AdyenRequest<'a> {
 
 /// The connection to Adyen, which the simulator and tests replace.
 pub trait AdyenServer: Send + Sync {
-    /// Sends a request to Adyen, and returns the response's status and body. Returns `None` if it is unknown whether Adyen has carried out
-    /// the request. Adyen may receive the same request twice.
+    /// Sends a request to Adyen, and returns the response's status and body. Returns `None` if it is unknown whether
+    /// Adyen has carried out the request. Adyen may receive the same request twice.
     fn send<'a>(&'a self, request: AdyenRequest<'a>) -> BoxFuture<'a, Option<(u16, Vec<u8>)>>;
 
     /// Implements [`PaymentGateway::mode`]. Only the server's address shows it, because Adyen's keys do not.
@@ -81,8 +81,8 @@ pub trait AdyenServer: Send + Sync {
         crate::AccountMode::Unstated
     }
 
-    /// Implements [`PaymentGateway::probe`], which tells whether this node can connect to the provider. This implementation always
-    /// succeeds.
+    /// Implements [`PaymentGateway::probe`], which tells whether this node can connect to the provider. This
+    /// implementation always succeeds.
     fn probe(&self) -> BoxFuture<'_, Result<(), String>> {
         Box::pin(std::future::ready(Ok(())))
     }
@@ -157,7 +157,8 @@ fn is_plain(text: &str) -> bool {
     text.starts_with(|first: char| first != '.') && text.bytes().all(is_plain)
 }
 
-/// Returns Adyen's error code and message if the answer is a final refusal: Adyen has not carried out the call, and will not.
+/// Returns Adyen's error code and message if the answer is a final refusal: Adyen has not carried out the call, and
+/// will not.
 fn refusal(status: u16, body: &Value) -> Option<String> {
     let code = body["errorCode"].as_str()?;
     // A call with the same key is running (704), or keys cannot be checked now (703).
@@ -166,8 +167,8 @@ fn refusal(status: u16, body: &Value) -> Option<String> {
 }
 
 impl Adyen {
-    /// Calls the Checkout API, with `POST` if there is a body and with `GET` otherwise. Returns the answer's status and JSON body, or
-    /// `None` if the outcome is unknown.
+    /// Calls the Checkout API, with `POST` if there is a body and with `GET` otherwise. Returns the answer's status and
+    /// JSON body, or `None` if the outcome is unknown.
     async fn call(&self, path: &str, key: &str, body: Option<Value>) -> Option<(u16, Value)> {
         let headers = [("X-API-Key", &*self.api_key), ("Idempotency-Key", key)];
         let text = body.as_ref().map(Value::to_string).unwrap_or_default();
@@ -187,8 +188,8 @@ impl Adyen {
         Some((status, body))
     }
 
-    /// Asks Adyen to capture a payment, to refund an amount, or to reverse (cancel or fully refund) the payment. Returns the outcome and,
-    /// if Adyen has accepted the request, Adyen's id for it.
+    /// Asks Adyen to capture a payment, to refund an amount, or to reverse (cancel or fully refund) the payment.
+    /// Returns the outcome and, if Adyen has accepted the request, Adyen's id for it.
     async fn modify(&self, step: PaymentStep, call: &PaymentCall) -> (GatewayAnswer, Option<String>) {
         let reference = MerchantReference::of(call).filter(|_| is_plain(&call.reference));
         let Some(reference) = reference else {
@@ -204,7 +205,8 @@ impl Adyen {
         if resource != "reversals" {
             body["amount"] = amounts::write(call.amount, &call.currency).unwrap_or_default();
         }
-        // The key is hashed with the payment's id, because Adyen allows only 64 characters, and payments without an order share their keys.
+        // The key is hashed with the payment's id, because Adyen allows only 64 characters, and payments without an
+        // order share their keys.
         let key = Sha256::digest(format!("{} {}", call.key, call.reference));
         let path = format!("/payments/{}/{resource}", call.reference);
         let Some((status, answer)) = self.call(&path, &text::hex(&key), Some(body)).await else {

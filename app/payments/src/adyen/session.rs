@@ -1,5 +1,5 @@
-//! Adyen's checkout session (its hosted payment page) for one payment attempt, from its creation until a webhook names its payment or it
-//! expires.
+//! Adyen's checkout session (its hosted payment page) for one payment attempt, from its creation until a webhook names
+//! its payment or it expires.
 
 use catalogue::text;
 use ledger::Timestamp;
@@ -12,12 +12,13 @@ use super::merchant_reference::MerchantReference;
 use super::{Adyen, amounts, is_plain, refusal};
 use crate::{GatewayAnswer, Payer, PaymentCall};
 
-/// How long after the expiry of a checkout session Usher still waits for a payment, in milliseconds. This allows for the webhook of a
-/// last-second payment, and for clock skew.
+/// How long after the expiry of a checkout session Usher still waits for a payment, in milliseconds. This allows for
+/// the webhook of a last-second payment, and for clock skew.
 const GRACE_MS: u64 = 60_000;
 /// What [`Adyen::read_session_result`] returns for a buyer who has paid.
 const COMPLETED: &str = "completed";
-/// The locales that Adyen's hosted payment page supports, separated by spaces. If a language has several locales, the first is its default.
+/// The locales that Adyen's hosted payment page supports, separated by spaces. If a language has several locales, the
+/// first is its default.
 const LOCALES: &str = "ar bg-BG ca-ES cs-CZ da-DK de-DE el-GR en-US es-ES et-EE fi-FI fr-FR hr-HR hu-HU is-IS it-IT ja-JP ko-KR \
     lt-LT lv-LV nl-NL no-NO pl-PL pt-PT pt-BR ro-RO ru-RU sk-SK sl-SI sv-SE zh-CN zh-TW";
 
@@ -33,17 +34,18 @@ fn locale_of(tag: &str) -> Option<&'static str> {
     exact.or_else(|| LOCALES.split(' ').find(is_related))
 }
 
-/// Removes email addresses from a refusal's reason. Adyen can quote the buyer's address, and the reason goes into the ledger and the log.
+/// Removes email addresses from a refusal's reason. Adyen can quote the buyer's address, and the reason goes into the
+/// ledger and the log.
 fn without_addresses(reason: &str) -> String {
     let words: Vec<&str> = reason.split(' ').filter(|it| !it.contains('@')).collect();
     words.join(" ")
 }
 
-/// Parses the provisional reference `~ID.SECONDS`, which identifies an Adyen checkout session until its payment is known. Returns the
-/// session's id and the time after which no payment is expected.
+/// Parses the provisional reference `~ID.SECONDS`, which identifies an Adyen checkout session until its payment is
+/// known. Returns the session's id and the time after which no payment is expected.
 ///
-/// For an empty reference, the returned time is 0, so the session counts as expired. The reference is empty only if the session's creation
-/// was never recorded, and then no buyer has received its URL.
+/// For an empty reference, the returned time is 0, so the session counts as expired. The reference is empty only if the
+/// session's creation was never recorded, and then no buyer has received its URL.
 fn read(reference: &str) -> (&str, Timestamp) {
     let session = reference.strip_prefix(PROVISIONAL);
     let (id, end_s) = session.and_then(|it| it.rsplit_once('.')).unwrap_or_default();
@@ -56,8 +58,9 @@ fn refused(reason: &str) -> GatewayAnswer {
     GatewayAnswer::Refused { reason }
 }
 
-/// Decides the result of an authorization when the buyer returns from Adyen's hosted page, or when the time to pay is over. The
-/// authorization is refused if Adyen's checkout session has expired and the buyer is not known to have paid. Otherwise it stays pending.
+/// Decides the result of an authorization when the buyer returns from Adyen's hosted page, or when the time to pay is
+/// over. The authorization is refused if Adyen's checkout session has expired and the buyer is not known to have paid.
+/// Otherwise it stays pending.
 pub(super) fn resume(call: &PaymentCall) -> GatewayAnswer {
     if call.method != COMPLETED && call.now >= read(&call.reference).1 {
         refused("expired")
@@ -68,11 +71,11 @@ pub(super) fn resume(call: &PaymentCall) -> GatewayAnswer {
     }
 }
 
-/// Returns the result of cancelling a checkout session. Adyen cannot end a session early, so the result is pending until the session has
-/// expired, and done after that.
+/// Returns the result of cancelling a checkout session. Adyen cannot end a session early, so the result is pending
+/// until the session has expired, and done after that.
 ///
-/// The result always carries the session's provisional reference instead of a payment id. If a webhook has reported a payment meanwhile,
-/// the ledger can tell from this reference that the result is outdated.
+/// The result always carries the session's provisional reference instead of a payment id. If a webhook has reported a
+/// payment meanwhile, the ledger can tell from this reference that the result is outdated.
 pub(super) fn cancel(call: &PaymentCall) -> GatewayAnswer {
     let reference = if call.reference.is_empty() {
         PROVISIONAL.to_string().into()
@@ -87,8 +90,8 @@ pub(super) fn cancel(call: &PaymentCall) -> GatewayAnswer {
 }
 
 impl Adyen {
-    /// Builds the request that asks Adyen to open a hosted payment page for an order. The request has each field that Adyen's guide to
-    /// Hosted Checkout requires, if Usher knows the field's value.
+    /// Builds the request that asks Adyen to open a hosted payment page for an order. The request has each field that
+    /// Adyen's guide to Hosted Checkout requires, if Usher knows the field's value.
     pub(super) fn session_request(
         &self,
         reference: &str,
@@ -161,8 +164,8 @@ impl Adyen {
         }
     }
 
-    /// Asks Adyen whether the buyer has paid. `proof` is the `sessionResult` with which Adyen has sent the buyer back. The answer only
-    /// decides what the buyer is shown until the webhook arrives.
+    /// Asks Adyen whether the buyer has paid. `proof` is the `sessionResult` with which Adyen has sent the buyer back.
+    /// The answer only decides what the buyer is shown until the webhook arrives.
     pub(super) async fn read_session_result(&self, reference: &str, proof: &str) -> Option<String> {
         let (id, _) = read(reference);
         if id.is_empty() || proof.is_empty() {

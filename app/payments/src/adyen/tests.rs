@@ -157,8 +157,8 @@ fn only_a_refusal_code_makes_a_failure_final() {
     assert_eq!(all, [false, false, false, true, true]);
 }
 
-/// The JSON format of a stored event must not change, because other releases read it from the inbox. An event with a very long reason must
-/// still fit the inbox's size limit.
+/// The JSON format of a stored event must not change, because other releases read it from the inbox. An event with a
+/// very long reason must still fit the inbox's size limit.
 #[test]
 fn a_stored_event_keeps_its_format_and_fits_into_the_inbox() {
     let stored = r#"{"kind":{"refund_refused":{"is_reversal":true,"refusal":"no_balance"}},"code":"C","id":"I","payment":"P","hint":{"order":"O","key":"K"},"amount":1,"currency":"EUR","reason":"R","at_ms":2}"#;

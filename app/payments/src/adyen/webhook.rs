@@ -1,7 +1,8 @@
-//! Parsing and verification of Adyen's standard JSON webhooks. A webhook contains a list of items. Each item has its own signature, which
-//! covers only some of the item's fields and no timestamp.
+//! Parsing and verification of Adyen's standard JSON webhooks. A webhook contains a list of items. Each item has its
+//! own signature, which covers only some of the item's fields and no timestamp.
 //!
-//! Items that concern no payment of the merchant account are acknowledged anyway, because Adyen would otherwise resend them for weeks.
+//! Items that concern no payment of the merchant account are acknowledged anyway, because Adyen would otherwise resend
+//! them for weeks.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -18,13 +19,14 @@ use super::merchant_reference::MerchantReference;
 use super::{Adyen, amounts, methods};
 use crate::{EventKind, Notice, NoticeError, ProviderEvent, Refusal};
 
-/// Adyen's refusal codes which mean that retrying a failed capture or refund cannot succeed: the card is blocked, has expired or does not
-/// exist, or the buyer has revoked the payment. After a failure with any other code, Adyen may still retry, so Usher treats the outcome as
-/// open.
+/// Adyen's refusal codes which mean that retrying a failed capture or refund cannot succeed: the card is blocked, has
+/// expired or does not exist, or the buyer has revoked the payment. After a failure with any other code, Adyen may
+/// still retry, so Usher treats the outcome as open.
 const FINAL_REFUSAL_CODES: [&str; 4] = ["5", "6", "8", "26"];
 /// The maximum length of an id that is accepted in a webhook, in bytes. Adyen's ids have 16 characters.
 const ID_BYTES_MAX: usize = 40;
-/// The length in bytes to which the reason in a webhook is cut, so that the event stays within the size limit for stored events.
+/// The length in bytes to which the reason in a webhook is cut, so that the event stays within the size limit for
+/// stored events.
 const REASON_BYTES_MAX: usize = 160;
 
 #[derive(Deserialize)]
@@ -68,8 +70,8 @@ struct AdditionalData {
     signature: Option<String>,
     #[serde(rename = "modification.action")]
     action: Option<String>,
-    /// Adyen's code for the cause of a refusal, normally a string of digits. Any JSON value is accepted, so that an unexpected type cannot
-    /// make the whole webhook unreadable.
+    /// Adyen's code for the cause of a refusal, normally a string of digits. Any JSON value is accepted, so that an
+    /// unexpected type cannot make the whole webhook unreadable.
     #[serde(rename = "refusalReasonCode", default)]
     refusal_code: Value,
 }
@@ -109,8 +111,8 @@ impl Item {
         or_empty(&self.reason).to_lowercase().contains(words)
     }
 
-    /// Classifies why Adyen has refused a call, by searching the text `reason` of the webhook item for known phrases. Adyen states the
-    /// cause only in that text.
+    /// Classifies why Adyen has refused a call, by searching the text `reason` of the webhook item for known phrases.
+    /// Adyen states the cause only in that text.
     fn refusal(&self) -> Refusal {
         let is_gone = ["insufficient balance on payment", "already cancel"];
         if self.reason_has("already fully refunded") {
@@ -161,9 +163,9 @@ impl Item {
         })
     }
 
-    /// Converts one item of an Adyen webhook into a payment event. An item that needs an operator's attention, such as a fraud warning or
-    /// an item with a malformed id, becomes an alarm instead. Returns `None` if the item does not concern Usher. If the item has no
-    /// readable time, `now` is used.
+    /// Converts one item of an Adyen webhook into a payment event. An item that needs an operator's attention, such as
+    /// a fraud warning or an item with a malformed id, becomes an alarm instead. Returns `None` if the item does not
+    /// concern Usher. If the item has no readable time, `now` is used.
     fn notice(&self, cluster: &str, now: Timestamp) -> Option<Notice> {
         let (code, currency) = (&self.event_code, or_empty(&self.amount.currency));
         let amount = amounts::from_adyen(self.amount.value.unsigned_abs(), currency);
@@ -204,8 +206,8 @@ impl Item {
     }
 }
 
-/// Whether a text is accepted as an id of Adyen. Only letters, digits, `-` and `_` are allowed, because other characters have a meaning in
-/// Usher's references and in the ids of disputes.
+/// Whether a text is accepted as an id of Adyen. Only letters, digits, `-` and `_` are allowed, because other
+/// characters have a meaning in Usher's references and in the ids of disputes.
 fn is_id(text: &str) -> bool {
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
     (1..=ID_BYTES_MAX).contains(&text.len()) && text.bytes().all(is_plain)

@@ -1,8 +1,9 @@
 //! Handling of a provider's events about authorizations and captures.
 //!
-//! A failed capture suspends the payment while the provider may retry it. For example, the capture of 100 EUR fails. If the provider never
-//! retries it, the ledger records a dispute, as for an unpaid direct debit: the 100 EUR are lost and the tickets become void. If the
-//! provider captures the money later after all, that dispute is marked as won. The tickets stay void, so the buyer is owed 100 EUR.
+//! A failed capture suspends the payment while the provider may retry it. For example, the capture of 100 EUR fails. If
+//! the provider never retries it, the ledger records a dispute, as for an unpaid direct debit: the 100 EUR are lost and
+//! the tickets become void. If the provider captures the money later after all, that dispute is marked as won. The
+//! tickets stay void, so the buyer is owed 100 EUR.
 
 use ledger::payments::{
     AttemptState, Dispute as RecordedDispute, DisputeStatus, PaymentKind, PaymentStep, SuspensionCause,
@@ -53,9 +54,9 @@ impl Scope<'_> {
         }
     }
 
-    /// Returns the notices that tell the ledger that a payment's money will never be captured. The ledger may have recorded the capture as
-    /// pending or as done, so there is a notice for each case. The first notice reports the capture as refused. The second reports that the
-    /// payment has failed after it was accepted.
+    /// Returns the notices that tell the ledger that a payment's money will never be captured. The ledger may have
+    /// recorded the capture as pending or as done, so there is a notice for each case. The first notice reports the
+    /// capture as refused. The second reports that the payment has failed after it was accepted.
     pub(super) fn never_captured(&self) -> Vec<Notice> {
         if self.event.amount.is_zero() {
             return Vec::new();
@@ -81,15 +82,15 @@ impl Scope<'_> {
             notices.extend(capture.suspend());
             return notices;
         }
-        // A bounce that was won cannot be lost again, so a further one has its own id. The ledger lowers a bounce with the payment's
-        // id when a pending refund succeeds, but this provider takes the whole capture back all the same.
+        // A bounce that was won cannot be lost again, so a further one has its own id. The ledger lowers a bounce with
+        // the payment's id when a pending refund succeeds, but this provider takes the whole capture back all the same.
         let id = match (posted, bounces.len()) {
             (Some(posted), _) => posted.id.as_str().to_owned(),
             (None, 0) if !self.has_pending_refund() => self.event.payment.to_string(),
             (None, won) => format!("{}{won}", self.further_bounce()),
         };
-        // The amount includes what was refunded. If 30 EUR of 100 were refunded, the bounce still has 100, so that the 30 become no debt if
-        // their refund fails too.
+        // The amount includes what was refunded. If 30 EUR of 100 were refunded, the bounce still has 100, so that the
+        // 30 become no debt if their refund fails too.
         let amount = self.has_own_currency().then_some(self.event.amount);
         notices.push(self.dispute(Dispute {
             amount: posted.map(|it| it.amount).or(amount).unwrap_or_default(),
@@ -99,8 +100,9 @@ impl Scope<'_> {
         notices
     }
 
-    /// Returns the payment's capture as a `Movement`, which tracks the capture's failures and retries. The `Movement` is identified by the
-    /// payment's id, because a payment has only one capture and the ledger does not store the capture's own id.
+    /// Returns the payment's capture as a `Movement`, which tracks the capture's failures and retries. The `Movement`
+    /// is identified by the payment's id, because a payment has only one capture and the ledger does not store the
+    /// capture's own id.
     pub(super) fn capture(&self) -> Movement<'_> {
         self.movement(&self.event.payment, SuspensionCause::CaptureFailed)
     }

@@ -1,7 +1,8 @@
 //! Handling of a provider's events about chargebacks.
 //!
-//! Each time that a bank takes money back, the ledger records a separate dispute. The only later change to that record is that the merchant
-//! wins it, so the order in which events arrive does not matter. The records have these ids, where `D` is the provider's id of the dispute:
+//! Each time that a bank takes money back, the ledger records a separate dispute. The only later change to that record
+//! is that the merchant wins it, so the order in which events arrive does not matter. The records have these ids, where
+//! `D` is the provider's id of the dispute:
 //!
 //! | id | meaning |
 //! |---|---|
@@ -21,9 +22,10 @@ use super::Resolution;
 use super::scope::Scope;
 use crate::{Dispute, EventKind as Kind, Notice};
 
-/// The time, in milliseconds, within which a chargeback can be taken for a duplicate of one that the ledger has recorded without a dispute
-/// id. For example, the ledger has a chargeback of €50 without an id, and the provider then reports a chargeback of €50 with an id. The
-/// report counts as a second, separate chargeback only if it happened more than this long after the record was made.
+/// The time, in milliseconds, within which a chargeback can be taken for a duplicate of one that the ledger has
+/// recorded without a dispute id. For example, the ledger has a chargeback of €50 without an id, and the provider then
+/// reports a chargeback of €50 with an id. The report counts as a second, separate chargeback only if it happened more
+/// than this long after the record was made.
 const REDELIVERY_MS_MAX: u64 = 24 * 3_600_000;
 
 /// A chargeback in the ledger.
@@ -32,15 +34,15 @@ struct Chargeback<'a> {
     record: &'a RecordedDispute,
     /// The provider's id of its dispute, if that is known.
     dispute: Option<&'a str>,
-    /// For the second chargeback of a dispute, the time at which it happened. If the record's id does not contain that time, the time of
-    /// recording is used. `None` for a first chargeback.
+    /// For the second chargeback of a dispute, the time at which it happened. If the record's id does not contain that
+    /// time, the time of recording is used. `None` for a first chargeback.
     second_at_ms: Option<u64>,
 }
 
 impl<'a> Chargeback<'a> {
-    /// Parses a chargeback from the id of a recorded dispute. Returns `None` if the record is something else: a failed payment, the
-    /// remainder of a partly reversed chargeback, or a note about a reversal or a verdict. `payment` is the payment's id without the
-    /// account's prefix.
+    /// Parses a chargeback from the id of a recorded dispute. Returns `None` if the record is something else: a failed
+    /// payment, the remainder of a partly reversed chargeback, or a note about a reversal or a verdict. `payment` is
+    /// the payment's id without the account's prefix.
     fn read(record: &'a RecordedDispute, payment: &str) -> Option<Self> {
         let id = record.id.as_str();
         if PaymentRef::id_in(id) == payment || id.contains(['#', '>']) {
@@ -66,7 +68,8 @@ impl<'a> Chargeback<'a> {
 /// An event about a dispute, and the chargebacks of its payment.
 struct DisputeEvent<'a> {
     scope: &'a Scope<'a>,
-    /// The provider's id of the disputed payment, without the prefix `account:NAME:` with which Usher marks the payment account.
+    /// The provider's id of the disputed payment, without the prefix `account:NAME:` with which Usher marks the payment
+    /// account.
     payment: &'a str,
     /// The provider's id of the dispute. `None` if the event states none.
     dispute: Option<&'a str>,
@@ -100,8 +103,8 @@ impl Scope<'_> {
 }
 
 impl<'a> DisputeEvent<'a> {
-    /// Returns the recorded chargebacks that may belong to the event's dispute: second chargebacks if `is_second` is set, otherwise first
-    /// ones. They are matched by dispute id, or by amount if the event or the record has no id.
+    /// Returns the recorded chargebacks that may belong to the event's dispute: second chargebacks if `is_second` is
+    /// set, otherwise first ones. They are matched by dispute id, or by amount if the event or the record has no id.
     fn candidates(&self, is_second: bool) -> Vec<Chargeback<'a>> {
         let stage = self.known.iter().copied();
         let stage = stage.filter(|it| it.second_at_ms.is_some() == is_second);
@@ -142,9 +145,10 @@ impl<'a> DisputeEvent<'a> {
         })
     }
 
-    /// Returns the notices that record the chargeback `id` as won by the merchant. `taken` is the amount of the chargeback, and `returned`
-    /// is the amount that the bank has given back. For example, the bank has taken €100 and given back €60. The chargeback of €100 is then
-    /// marked as won, and the remaining €40 are recorded as a new chargeback with the id `ID#rest`.
+    /// Returns the notices that record the chargeback `id` as won by the merchant. `taken` is the amount of the
+    /// chargeback, and `returned` is the amount that the bank has given back. For example, the bank has taken €100 and
+    /// given back €60. The chargeback of €100 is then marked as won, and the remaining €40 are recorded as a new
+    /// chargeback with the id `ID#rest`.
     fn win(&self, id: &str, taken: Money, returned: Money) -> Vec<Notice> {
         let mut notices = vec![self.report(id, DisputeStatus::Won, taken)];
         if taken > returned {
@@ -160,9 +164,9 @@ impl<'a> DisputeEvent<'a> {
         notices
     }
 
-    /// Whether the reversal of the event's dispute has already been applied to a different chargeback with the same amount. For example,
-    /// the reversal of dispute B over €50 arrived early and marked chargeback A of €50 as won. Chargeback B then has to stay open, so that
-    /// the €50 are not counted as returned twice.
+    /// Whether the reversal of the event's dispute has already been applied to a different chargeback with the same
+    /// amount. For example, the reversal of dispute B over €50 arrived early and marked chargeback A of €50 as won.
+    /// Chargeback B then has to stay open, so that the €50 are not counted as returned twice.
     fn has_won_another(&self) -> bool {
         let all = self.scope.ledger.disputes_of(self.scope.order).iter();
         let mut pairs = all.filter_map(|it| it.id.as_str().split_once('>'));
@@ -223,7 +227,8 @@ impl<'a> DisputeEvent<'a> {
             }
             None => self.new_id(true),
         };
-        // A second chargeback proves that the first one was reversed, and can arrive before the report of that reversal.
+        // A second chargeback proves that the first one was reversed, and can arrive before the report of that
+        // reversal.
         let mut notices = match first[..] {
             [first] if first.is_open() && !self.has_won_another() => self.win(first.id(), first.record.amount, amount),
             _ => Vec::new(),
@@ -236,8 +241,8 @@ impl<'a> DisputeEvent<'a> {
         notices
     }
 
-    /// The recorded arbitration verdicts in the merchant's favour for the event's dispute: the time and amount for each of the provider's
-    /// event codes. If a verdict was reported several times, the earliest report counts.
+    /// The recorded arbitration verdicts in the merchant's favour for the event's dispute: the time and amount for each
+    /// of the provider's event codes. If a verdict was reported several times, the earliest report counts.
     fn verdicts(&self) -> BTreeMap<&'a str, (u64, Money)> {
         let suffix = format!(">{}", self.id_without_time(true));
         let all = self.scope.ledger.disputes_of(self.scope.order).iter();
@@ -255,9 +260,9 @@ impl<'a> DisputeEvent<'a> {
 
     /// Returns the notices that record that the merchant has won the arbitration of a dispute.
     ///
-    /// A bank can charge a payment back a second time after the first chargeback was reversed. If such a second chargeback preceded the
-    /// arbitration's verdict, it is marked as won. Otherwise the verdict is treated as the reversal of a chargeback, and the result is
-    /// `None` if [`Self::reversal`] finds no chargeback to reverse.
+    /// A bank can charge a payment back a second time after the first chargeback was reversed. If such a second
+    /// chargeback preceded the arbitration's verdict, it is marked as won. Otherwise the verdict is treated as the
+    /// reversal of a chargeback, and the result is `None` if [`Self::reversal`] finds no chargeback to reverse.
     fn verdict(&self) -> Option<Vec<Notice>> {
         let event = self.scope.event;
         let known = self.verdicts().get(&*event.code).map(|(at_ms, _)| *at_ms);
@@ -274,12 +279,12 @@ impl<'a> DisputeEvent<'a> {
         Some(notices)
     }
 
-    /// Handles a provider's event which reports that the first chargeback of a dispute was reversed, and returns the notices for the
-    /// ledger.
+    /// Handles a provider's event which reports that the first chargeback of a dispute was reversed, and returns the
+    /// notices for the ledger.
     ///
-    /// After a reversal, the bank can take the money again in a second chargeback. If a second chargeback is open and is older than this
-    /// event, it stays open: second chargebacks are almost always final, so the event is probably a duplicate of the first reversal. An
-    /// alarm tells the operator about this assumption.
+    /// After a reversal, the bank can take the money again in a second chargeback. If a second chargeback is open and
+    /// is older than this event, it stays open: second chargebacks are almost always final, so the event is probably a
+    /// duplicate of the first reversal. An alarm tells the operator about this assumption.
     fn reversal_of_first(&self) -> Option<Vec<Notice>> {
         let event = self.scope.event;
         let mut notices = self.reversal()?;
@@ -291,11 +296,12 @@ impl<'a> DisputeEvent<'a> {
         Some(notices)
     }
 
-    /// Handles a provider's event which reports that a chargeback was reversed. Returns the notices that record the chargeback as won.
+    /// Handles a provider's event which reports that a chargeback was reversed. Returns the notices that record the
+    /// chargeback as won.
     ///
-    /// Returns `None` if the reversed chargeback cannot be identified yet. This happens if the event has no dispute id, and the payment has
-    /// chargebacks, but none of the same amount. Second chargebacks, in which the bank takes the same money again, do not count as
-    /// a match.
+    /// Returns `None` if the reversed chargeback cannot be identified yet. This happens if the event has no dispute id,
+    /// and the payment has chargebacks, but none of the same amount. Second chargebacks, in which the bank takes the
+    /// same money again, do not count as a match.
     fn reversal(&self) -> Option<Vec<Notice>> {
         let event = self.scope.event;
         let win = |it: Chargeback<'_>| self.win(it.id(), it.record.amount, event.amount);
@@ -312,7 +318,8 @@ impl<'a> DisputeEvent<'a> {
         let open = first.iter().filter(|it| it.is_open()).count();
         let latest = *first.last()?;
         Some(if open == 0 || open == first.len() {
-            // The chargebacks have the same amount and state, and the provider reverses a duplicate, so the latest one is taken.
+            // The chargebacks have the same amount and state, and the provider reverses a duplicate, so the latest one
+            // is taken.
             win(latest)
         } else {
             vec![event.alarm("names no dispute, and may repeat an earlier reversal")]
@@ -321,10 +328,10 @@ impl<'a> DisputeEvent<'a> {
 
     /// Returns the notices for the reversal of a chargeback, if the event states a dispute id.
     ///
-    /// The ledger may not know that id, because the reversal has arrived before its chargeback or has an id of its own. Another open
-    /// chargeback of the same amount is then marked as won, which keeps the total right. For example, chargeback A of €50 is open, and a
-    /// reversal of €50 names the unknown dispute B, so A is marked as won. If chargeback B arrives later, B stays open until a reversal of
-    /// A arrives.
+    /// The ledger may not know that id, because the reversal has arrived before its chargeback or has an id of its own.
+    /// Another open chargeback of the same amount is then marked as won, which keeps the total right. For example,
+    /// chargeback A of €50 is open, and a reversal of €50 names the unknown dispute B, so A is marked as won. If
+    /// chargeback B arrives later, B stays open until a reversal of A arrives.
     fn named_reversal(&self, dispute: &str, first: Option<Chargeback<'_>>, has_second: bool) -> Vec<Notice> {
         let (event, amount) = (self.scope.event, self.scope.event.amount);
         let all = self.scope.ledger.disputes_of(self.scope.order).iter();

@@ -1,34 +1,36 @@
 //! The history of the failures and retries that a provider has reported for one capture or refund (ADR 0144).
 //!
-//! Usher uses the history to decide whether it is certain that the money has moved. After one failure and one successful retry, it is
-//! certain. If another failure is then reported, it is no longer certain, because a provider can resend an old webhook with a later date.
+//! Usher uses the history to decide whether it is certain that the money has moved. After one failure and one
+//! successful retry, it is certain. If another failure is then reported, it is no longer certain, because a provider
+//! can resend an old webhook with a later date.
 //!
 //! The ledger stores each report as a suspension record that has already ended and has no amount. The record's id is
-//! `MOVEMENT#OUTCOME@TIME`, where `MOVEMENT` is the id of the capture or refund. The stored history does not depend on the order in which
-//! the webhooks arrive.
+//! `MOVEMENT#OUTCOME@TIME`, where `MOVEMENT` is the id of the capture or refund. The stored history does not depend on
+//! the order in which the webhooks arrive.
 
 use ledger::payments::{RecordSuspension, SuspensionCause};
 use ledger::{Ledger, Money, OrderId, Timestamp};
 
 use crate::{EventKind, ProviderEvent};
 
-/// What the provider reports about a capture or refund that it had first reported as successful, such as a failure or a retry.
+/// What the provider reports about a capture or refund that it had first reported as successful, such as a failure or a
+/// retry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Outcome {
     Failed,
     /// The capture or refund has failed for a cause after which the provider does not retry it.
     FailedFinally,
     Repeated,
-    /// The buyer's bank has rejected the refund and sent the money back to the merchant. The provider never retries such a refund, so any
-    /// later report about it is a duplicate.
+    /// The buyer's bank has rejected the refund and sent the money back to the merchant. The provider never retries
+    /// such a refund, so any later report about it is a duplicate.
     Returned,
 }
 
 impl Outcome {
     const ALL: [Self; 4] = [Self::Failed, Self::FailedFinally, Self::Repeated, Self::Returned];
 
-    /// A short name for the reported outcome of a capture or refund, such as `failed`. The ledger stores the name as part of the report's
-    /// id, so the name must never change.
+    /// A short name for the reported outcome of a capture or refund, such as `failed`. The ledger stores the name as
+    /// part of the report's id, so the name must never change.
     fn name(self) -> &'static str {
         match self {
             Self::Failed => "failed",
@@ -46,7 +48,8 @@ pub(super) struct Report {
 }
 
 impl Report {
-    /// Returns the outcome that an event reports, or `None` if the event is not a failure, a retry or a refund that the bank has sent back.
+    /// Returns the outcome that an event reports, or `None` if the event is not a failure, a retry or a refund that the
+    /// bank has sent back.
     pub(super) fn of(event: &ProviderEvent) -> Option<Self> {
         use EventKind as Kind;
         let outcome = match event.kind {
@@ -67,8 +70,8 @@ impl Report {
         Some(Self { outcome, at })
     }
 
-    /// Builds the ledger record that stores this reported failure or retry in the history of a capture or refund. `id` identifies that
-    /// capture or refund.
+    /// Builds the ledger record that stores this reported failure or retry in the history of a capture or refund. `id`
+    /// identifies that capture or refund.
     pub(super) fn note(self, order: OrderId, id: &str, cause: SuspensionCause) -> RecordSuspension {
         RecordSuspension {
             order,
@@ -87,8 +90,8 @@ impl Report {
 pub struct MovementHistory(Vec<Report>);
 
 impl MovementHistory {
-    /// Reads from the ledger the failures and retries that the payment provider has reported for one capture or refund. `id` identifies
-    /// that capture or refund: it is the id of the suspension that its failure causes.
+    /// Reads from the ledger the failures and retries that the payment provider has reported for one capture or refund.
+    /// `id` identifies that capture or refund: it is the id of the suspension that its failure causes.
     pub fn of(ledger: &Ledger, order: OrderId, id: &str) -> Self {
         let reports = ledger.suspensions_of(order).iter().filter_map(|note| {
             let rest = note.id.as_str().strip_prefix(id)?.strip_prefix('#')?;
@@ -101,8 +104,9 @@ impl MovementHistory {
         Self(reports.collect())
     }
 
-    /// Builds the ledger record that adds a failure or a retry from a settlement report to the history of a capture or refund. If `change`
-    /// begins a suspension, a failure is recorded. If `change` ends a suspension, a successful retry is recorded.
+    /// Builds the ledger record that adds a failure or a retry from a settlement report to the history of a capture or
+    /// refund. If `change` begins a suspension, a failure is recorded. If `change` ends a suspension, a successful
+    /// retry is recorded.
     pub fn note_of(change: &RecordSuspension) -> RecordSuspension {
         let outcome = if change.is_open {
             Outcome::Failed
@@ -113,7 +117,8 @@ impl MovementHistory {
         Report { outcome, at }.note(change.order, &change.id, change.cause)
     }
 
-    /// Builds the ledger record that adds a return by the buyer's bank from a settlement report to the history of a refund.
+    /// Builds the ledger record that adds a return by the buyer's bank from a settlement report to the history of a
+    /// refund.
     pub fn note_of_return(end: &RecordSuspension) -> RecordSuspension {
         let (outcome, at) = (Outcome::Returned, end.reported_at);
         Report { outcome, at }.note(end.order, &end.id, end.cause)
@@ -124,9 +129,10 @@ impl MovementHistory {
         self.has(Outcome::Returned)
     }
 
-    /// Whether the webhooks leave open if the money has moved. That is so if the provider has reported a successful retry, and also a later
-    /// failure or several failures. For example, after "failed", "retried" and "failed" for a refund of €30, the last report may be a
-    /// duplicate, so the buyer may or may not have the €30. No further webhook resolves this doubt.
+    /// Whether the webhooks leave open if the money has moved. That is so if the provider has reported a successful
+    /// retry, and also a later failure or several failures. For example, after "failed", "retried" and "failed" for a
+    /// refund of €30, the last report may be a duplicate, so the buyer may or may not have the €30. No further webhook
+    /// resolves this doubt.
     pub fn is_doubtful(&self) -> bool {
         let failures = self.times(Outcome::Failed);
         let mut failures = failures.chain(self.times(Outcome::FailedFinally));
@@ -136,8 +142,8 @@ impl MovementHistory {
         }
     }
 
-    /// Whether the capture or refund has failed for good after a successful retry. A failure is final if its cause rules out further
-    /// retries by the provider.
+    /// Whether the capture or refund has failed for good after a successful retry. A failure is final if its cause
+    /// rules out further retries by the provider.
     ///
     /// Only the earliest final failure and the earliest retry are compared, because later reports may be duplicates.
     pub fn has_final_failure(&self) -> bool {

@@ -1,7 +1,8 @@
 //! The ledger's state of one of the provider's refunds, from which the next report about it is built.
 //!
-//! Release 0.6 stored no row for a refund in the dashboard, or for the late retry of one of Usher's. It added the amount to a sum, and kept
-//! a hash of each success and failure. A retry beyond the payment became a dispute. None of these may count again.
+//! Release 0.6 stored no row for a refund in the dashboard, or for the late retry of one of Usher's. It added the
+//! amount to a sum, and kept a hash of each success and failure. A retry beyond the payment became a dispute. None of
+//! these may count again.
 
 use ledger::payments::{Dispute, DisputeStatus, RefundReport, RefundStatus, ReportedRefund};
 use ledger::{Ledger, Money, OrderId};
@@ -15,8 +16,8 @@ fn old_excess(ledger: &Ledger, order: OrderId) -> impl Iterator<Item = &Dispute>
     all.filter(|it| it.id.as_str().contains(EXCESS) && it.status != DisputeStatus::Won)
 }
 
-/// The sum of an order's refunds that the provider has made according to the ledger. It includes refunds beyond the payment: a payment of
-/// €100 that was refunded twice gives €200.
+/// The sum of an order's refunds that the provider has made according to the ledger. It includes refunds beyond the
+/// payment: a payment of €100 that was refunded twice gives €200.
 pub fn refunded_sum(ledger: &Ledger, order: OrderId) -> Money {
     let excess = old_excess(ledger, order).map(|it| it.amount);
     excess.fold(ledger.reported_refunds(order), Money::saturating_add)

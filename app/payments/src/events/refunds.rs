@@ -1,9 +1,10 @@
-//! Handling of a provider's events about the refunds of a sold order, whether Usher requested them or a person made them in the provider's
-//! dashboard. Each event updates the row with its id. The ledger decides what that row pays (ADR 0152).
+//! Handling of a provider's events about the refunds of a sold order, whether Usher requested them or a person made
+//! them in the provider's dashboard. Each event updates the row with its id. The ledger decides what that row pays (ADR
+//! 0152).
 //!
-//! When a refund fails, the payment is suspended, and the refund still counts as made while the provider may retry it. For example, a
-//! refund of 30 EUR fails. If the provider does not retry it, its row fails, and the 30 EUR become a debt to the buyer. If the provider
-//! pays them later after all, the row counts again and settles the debt.
+//! When a refund fails, the payment is suspended, and the refund still counts as made while the provider may retry it.
+//! For example, a refund of 30 EUR fails. If the provider does not retry it, its row fails, and the 30 EUR become a
+//! debt to the buyer. If the provider pays them later after all, the row counts again and settles the debt.
 
 use ledger::Money;
 use ledger::payments::{AttemptKey, ClaimTry, DisputeStatus, PaymentStep, SuspensionCause};
@@ -19,7 +20,8 @@ struct RefundEvent<'a> {
     scope: &'a Scope<'a>,
     movement: Movement<'a>,
     known: RecordedRefund<'a>,
-    /// The request that the event's merchant reference names. That is no proof, because a person can enter the same text.
+    /// The request that the event's merchant reference names. That is no proof, because a person can enter the same
+    /// text.
     call: Option<Call>,
 }
 
@@ -91,8 +93,8 @@ impl RefundEvent<'_> {
     fn failure(&self, amount: Money) -> Vec<Notice> {
         let (event, movement) = (self.scope.event, &self.movement);
         let (at, is_final) = match event.kind {
-            // The provider never repeats a refund that the buyer's bank has sent back. The added millisecond makes the return later than a
-            // success with the same time.
+            // The provider never repeats a refund that the buyer's bank has sent back. The added millisecond makes the
+            // return later than a success with the same time.
             Kind::RefundReturned => (event.at().plus_ms(1), true),
             _ if movement.is_failure_outdated() => return Vec::new(),
             kind => (event.at(), kind == Kind::RefundFailed { is_final: true }),
@@ -147,8 +149,8 @@ impl RefundEvent<'_> {
         std::iter::once(notice).chain(alarm).collect()
     }
 
-    /// Whether this refund alone proves that nothing is left of the payment. A sum does not, because the event about the failure of one of
-    /// its refunds may be missing.
+    /// Whether this refund alone proves that nothing is left of the payment. A sum does not, because the event about
+    /// the failure of one of its refunds may be missing.
     fn empties_payment(&self, change: RefundChange, amount: Money) -> bool {
         let Scope {
             event,
@@ -167,8 +169,8 @@ impl RefundEvent<'_> {
             && (change == RefundChange::Repeated || !is_in_doubt)
     }
 
-    /// Whether the ledger has the refund only as a part of the sum from a settlement report without ids. That sum has the refunds up to its
-    /// time, less those that had failed by then.
+    /// Whether the ledger has the refund only as a part of the sum from a settlement report without ids. That sum has
+    /// the refunds up to its time, less those that had failed by then.
     fn is_summed(&self) -> bool {
         let Scope {
             event, ledger, order, ..

@@ -1,7 +1,9 @@
-//! Handling of a provider's events about the return of a payment that has bought no tickets, such as a second payment on the same page.
+//! Handling of a provider's events about the return of a payment that has bought no tickets, such as a second payment
+//! on the same page.
 //!
-//! Usher cancels or refunds such a payment in full, and no order could owe it. So the event is the result of a call, and a return that has
-//! failed is requested again. The provider refuses that request if the buyer has the money by then.
+//! Usher cancels or refunds such a payment in full, and no order could owe it. So the event is the result of a call,
+//! and a return that has failed is requested again. The provider refuses that request if the buyer has the money by
+//! then.
 
 use std::time::Duration;
 

@@ -1,5 +1,5 @@
-//! The context for interpreting a provider's event: the event, and its order and payment in the ledger. This module also builds the notices
-//! that all kinds of events share.
+//! The context for interpreting a provider's event: the event, and its order and payment in the ledger. This module
+//! also builds the notices that all kinds of events share.
 
 use catalogue::text;
 use ledger::payments::{Attempt, AttemptKey, PaymentKind, PaymentStep, RecordSuspension, Suspension, SuspensionCause};
@@ -26,15 +26,15 @@ pub(super) struct Scope<'a> {
     pub(super) event: &'a ProviderEvent,
     pub(super) ledger: &'a Ledger,
     pub(super) order: OrderId,
-    /// The ledger's payment attempt with the payment id that the event states. `None` if the ledger does not have that id yet, or has
-    /// forgotten it.
+    /// The ledger's payment attempt with the payment id that the event states. `None` if the ledger does not have that
+    /// id yet, or has forgotten it.
     pub(super) payment: Option<&'a Attempt>,
-    /// Identifies the payment attempt that the provider's event is about. There are two sources: the ledger's attempt in the field
-    /// `payment`, and the merchant reference (the text that Usher attaches to its requests). The merchant reference is preferred for an
-    /// authorization, and `payment` is preferred for all other events.
+    /// Identifies the payment attempt that the provider's event is about. There are two sources: the ledger's attempt
+    /// in the field `payment`, and the merchant reference (the text that Usher attaches to its requests). The merchant
+    /// reference is preferred for an authorization, and `payment` is preferred for all other events.
     pub(super) name: AttemptName,
-    /// The payment call that the provider's event refers to according to its merchant reference, the text that Usher attaches to each
-    /// request. `None` if the reference names no call, or a call of another payment.
+    /// The payment call that the provider's event refers to according to its merchant reference, the text that Usher
+    /// attaches to each request. `None` if the reference names no call, or a call of another payment.
     pub(super) hinted: Option<Call>,
     pub(super) now: Timestamp,
     cluster: &'a str,
@@ -96,14 +96,15 @@ impl<'a> Scope<'a> {
         self.payment.is_some() && order.is_some_and(|it| it.was_paid() && it.attempts == self.name.number)
     }
 
-    /// Whether the event's amount is above 0 and in the same currency as the payment. Only then can the amount be posted to the journal.
+    /// Whether the event's amount is above 0 and in the same currency as the payment. Only then can the amount be
+    /// posted to the journal.
     pub(super) fn has_own_currency(&self) -> bool {
         let attempt = self.ledger.attempt(self.order, self.name.number);
         self.event.amount.is_positive() && attempt.is_some_and(|it| it.currency == self.event.currency.as_bytes())
     }
 
-    /// Builds the `Call` for one step, such as the capture, of the payment attempt that the provider's webhook event is about. The call's
-    /// count of failures is 0.
+    /// Builds the `Call` for one step, such as the capture, of the payment attempt that the provider's webhook event is
+    /// about. The call's count of failures is 0.
     pub(super) fn call(&self, step: PaymentStep) -> Call {
         Call {
             step,
@@ -133,10 +134,11 @@ impl<'a> Scope<'a> {
         })
     }
 
-    /// Returns a notice that the payment was captured, for an event about a refund or a chargeback. Such an event proves the capture, and
-    /// can arrive before the provider reports the capture itself.
+    /// Returns a notice that the payment was captured, for an event about a refund or a chargeback. Such an event
+    /// proves the capture, and can arrive before the provider reports the capture itself.
     ///
-    /// Returns no notice for payments that were not made at checkout, such as a surcharge or a payment that belongs to no order.
+    /// Returns no notice for payments that were not made at checkout, such as a surcharge or a payment that belongs to
+    /// no order.
     pub(super) fn implied_capture(&self) -> Vec<Notice> {
         match PaymentKind::of(self.name.number) {
             PaymentKind::Checkout => vec![self.result(self.call(PaymentStep::Capture), None)],
@@ -152,8 +154,8 @@ impl<'a> Scope<'a> {
         })
     }
 
-    /// Returns the `Movement` for the order's capture or refund with the id `id`. It includes the ledger's suspension record for that id,
-    /// if there is one and the order is sold.
+    /// Returns the `Movement` for the order's capture or refund with the id `id`. It includes the ledger's suspension
+    /// record for that id, if there is one and the order is sold.
     pub(super) fn movement(&'a self, id: &'a str, cause: SuspensionCause) -> Movement<'a> {
         let suspension = self.ledger.suspension(self.order, id);
         Movement {
@@ -167,8 +169,8 @@ impl<'a> Scope<'a> {
 
 /// A capture or refund that can fail, and that the payment provider can then retry.
 ///
-/// The ledger stores the time of its latest failure or retry in a suspension record, which is kept after the suspension has ended. A
-/// provider's webhook event is compared with that time to detect whether the event is outdated.
+/// The ledger stores the time of its latest failure or retry in a suspension record, which is kept after the suspension
+/// has ended. A provider's webhook event is compared with that time to detect whether the event is outdated.
 pub(super) struct Movement<'a> {
     scope: &'a Scope<'a>,
     pub(super) id: &'a str,
@@ -177,14 +179,15 @@ pub(super) struct Movement<'a> {
 }
 
 impl Movement<'_> {
-    /// Prevents a resent webhook about a capture or refund from being counted twice. `notices` are the updates that the ledger would record
-    /// if the webhook were new. Returns the updates that the ledger should actually record.
+    /// Prevents a resent webhook about a capture or refund from being counted twice. `notices` are the updates that the
+    /// ledger would record if the webhook were new. Returns the updates that the ledger should actually record.
     ///
     /// After the provider has reported several failures and retries, it can be unclear whether the money has moved (see
-    /// `MovementHistory::is_doubtful`). In that case all of `notices` are dropped, and a new webhook suspends the payment instead. The
-    /// suspension lasts until an operator, a settlement report or a timeout decides the outcome.
+    /// `MovementHistory::is_doubtful`). In that case all of `notices` are dropped, and a new webhook suspends the
+    /// payment instead. The suspension lasts until an operator, a settlement report or a timeout decides the outcome.
     ///
-    /// The last returned update marks the webhook as seen. If recording is interrupted before that update, the webhook still counts as new.
+    /// The last returned update marks the webhook as seen. If recording is interrupted before that update, the webhook
+    /// still counts as new.
     pub(super) fn screen(&self, mut notices: Vec<Notice>) -> Vec<Notice> {
         let Scope {
             event, ledger, order, ..
@@ -217,11 +220,11 @@ impl Movement<'_> {
         notices
     }
 
-    /// Builds the notice that suspends the payment again, because a new provider event makes it unclear whether a capture or refund has
-    /// succeeded.
+    /// Builds the notice that suspends the payment again, because a new provider event makes it unclear whether a
+    /// capture or refund has succeeded.
     ///
-    /// The ledger orders the reports about a suspension by their dates. The notice is therefore dated after the last recorded report, so
-    /// that it overrides an earlier end of the suspension.
+    /// The ledger orders the reports about a suspension by their dates. The notice is therefore dated after the last
+    /// recorded report, so that it overrides an earlier end of the suspension.
     fn reopen(&self) -> Notice {
         let event = self.scope.event;
         let Some(known) = self.suspension else {
@@ -234,44 +237,46 @@ impl Movement<'_> {
         self.report(true, event.at().max(known.reported_at.plus_ms(1)), reason)
     }
 
-    /// Whether the event reports a successful retry after the latest failure. The provider must have marked it as a retry (`is_marked`): a
-    /// later timestamp alone is no proof, because the provider can send the original success again with a new timestamp.
+    /// Whether the event reports a successful retry after the latest failure. The provider must have marked it as a
+    /// retry (`is_marked`): a later timestamp alone is no proof, because the provider can send the original success
+    /// again with a new timestamp.
     pub(super) fn is_repeated(&self, is_marked: bool) -> bool {
         let at = self.scope.event.at();
         is_marked && self.suspension.is_none_or(|it| at >= it.reported_at)
     }
 
-    /// Returns an alarm if a webhook reports a successful capture or refund, and is dated after the last recorded failure or retry of that
-    /// capture or refund. Call this for webhooks that the provider has not marked as a retry.
+    /// Returns an alarm if a webhook reports a successful capture or refund, and is dated after the last recorded
+    /// failure or retry of that capture or refund. Call this for webhooks that the provider has not marked as a retry.
     ///
-    /// Usher treats the webhook as a duplicate of the success that was reported before the failure. But the provider may really have moved
-    /// the money again, so an operator should check the payment.
+    /// Usher treats the webhook as a duplicate of the success that was reported before the failure. But the provider
+    /// may really have moved the money again, so an operator should check the payment.
     pub(super) fn doubt(&self) -> Option<Notice> {
         let event = self.scope.event;
         let is_later = self.suspension.is_some_and(|it| event.at() > it.reported_at);
         is_later.then(|| event.alarm("follows a failure, and counts as a duplicate of the first success"))
     }
 
-    /// Whether the payment provider's report of a failed capture or refund is outdated. That is the case if the ledger has a later report
-    /// about the same capture or refund. It is also the case if a report with the same time has already ended the payment's suspension.
+    /// Whether the payment provider's report of a failed capture or refund is outdated. That is the case if the ledger
+    /// has a later report about the same capture or refund. It is also the case if a report with the same time has
+    /// already ended the payment's suspension.
     pub(super) fn is_failure_outdated(&self) -> bool {
         let at = self.scope.event.at();
         self.suspension
             .is_some_and(|it| at < it.reported_at || at == it.reported_at && !it.is_open)
     }
 
-    /// Handles a failed capture or refund that the provider may still retry. Returns a notice that suspends the payment, which marks its
-    /// outcome as open.
+    /// Handles a failed capture or refund that the provider may still retry. Returns a notice that suspends the
+    /// payment, which marks its outcome as open.
     pub(super) fn suspend(&self) -> Vec<Notice> {
         let event = self.scope.event;
         vec![self.report(true, event.at(), &event.reason)]
     }
 
-    /// Builds the notice that ends a payment's suspension at the time `at`. The suspension is the one that a failure of this capture or
-    /// refund causes. Returns `None` if the end is already recorded.
+    /// Builds the notice that ends a payment's suspension at the time `at`. The suspension is the one that a failure of
+    /// this capture or refund causes. Returns `None` if the end is already recorded.
     ///
-    /// A notice is returned even if the payment is not suspended, because webhooks can arrive out of order. If the report of an earlier
-    /// failure arrives later, the recorded end shows that the report is outdated.
+    /// A notice is returned even if the payment is not suspended, because webhooks can arrive out of order. If the
+    /// report of an earlier failure arrives later, the recorded end shows that the report is outdated.
     pub(super) fn end(&self, at: Timestamp) -> Option<Notice> {
         let has_ended = |it: &Suspension| !it.is_open && it.reported_at >= at;
         if self.suspension.is_some_and(has_ended) {

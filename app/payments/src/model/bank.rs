@@ -12,19 +12,20 @@ use crate::{Dispute, ProviderState};
 pub enum BankAction {
     /// A chargeback: the buyer's bank takes money back.
     Dispute {
-        /// The disputed amount in minor units; `None` for the payment's whole balance. It can include refunded money: after a refund of
-        /// €30, a payment of €100 can still be disputed in full.
+        /// The disputed amount in minor units; `None` for the payment's whole balance. It can include refunded money:
+        /// after a refund of €30, a payment of €100 can still be disputed in full.
         amount: Option<u64>,
         /// The dispute's reason code; `None` stands for `fraudulent`.
         reason: Option<String>,
     },
     /// The merchant wins the latest dispute that is not won yet.
     WinDispute {
-        /// The amount that the buyer's bank gives back to the merchant, in minor units; `None` for the whole disputed amount. Example: if
-        /// €100 were charged back and this amount is €40, a chargeback of €60 remains.
+        /// The amount that the buyer's bank gives back to the merchant, in minor units; `None` for the whole disputed
+        /// amount. Example: if €100 were charged back and this amount is €40, a chargeback of €60 remains.
         amount: Option<u64>,
     },
-    /// The payment fails after its capture, like an unpaid direct debit. Of €100 with €30 refunded, the remaining €70 are lost.
+    /// The payment fails after its capture, like an unpaid direct debit. Of €100 with €30 refunded, the remaining €70
+    /// are lost.
     Bounce,
     /// Simulates a payment that has become too old to be refunded: the provider refuses all further refunds of it.
     ExpireRefunds,
@@ -62,7 +63,8 @@ impl Payment {
         chargebacks.chain(bounce).collect()
     }
 
-    /// Carries out an action, and returns the sandbox's webhook about it. `None` if the payment's state does not allow it.
+    /// Carries out an action, and returns the sandbox's webhook about it. `None` if the payment's state does not allow
+    /// it.
     pub fn apply(&mut self, action: &BankAction) -> Option<Value> {
         if self.captured_amount == 0 || self.bounce.is_some() {
             return None;

@@ -1,12 +1,13 @@
-//! The model's responses to `PaymentGateway` calls, for providers that run in the caller's process. A repeated call changes nothing.
+//! The model's responses to `PaymentGateway` calls, for providers that run in the caller's process. A repeated call
+//! changes nothing.
 
 use ledger::payments::{ActionUrl, PaymentStep};
 
 use super::{Payment, Refund, RefundRequest};
 use crate::{GatewayAnswer, PaymentCall, ProviderPayment, ProviderRefund, ProviderState};
 
-/// Returns the initial state of a payment that is made with one of the test payment methods. Returns `None` if the method is not a test
-/// method.
+/// Returns the initial state of a payment that is made with one of the test payment methods. Returns `None` if the
+/// method is not a test method.
 pub fn first_state_of(method: &str) -> Option<ProviderState> {
     match method {
         "pm_decline" => Some(ProviderState::Declined),
@@ -16,8 +17,8 @@ pub fn first_state_of(method: &str) -> Option<ProviderState> {
     }
 }
 
-/// Returns the id of the payment that a call is about. The id is derived from the authorization's idempotency key. One key therefore
-/// creates only one payment, and a caller that does not know the id can cancel the payment by its key.
+/// Returns the id of the payment that a call is about. The id is derived from the authorization's idempotency key. One
+/// key therefore creates only one payment, and a caller that does not know the id can cancel the payment by its key.
 pub fn payment_id(call: &PaymentCall) -> String {
     if call.reference.is_empty() {
         format!("pay_{}", call.key)
@@ -55,7 +56,8 @@ impl Payment {
             && self.refund_with_key(&call.key).is_none()
     }
 
-    /// Adds to the answer to a refund call the refund that its key has made, if there is one. The refund's state then decides the answer.
+    /// Adds to the answer to a refund call the refund that its key has made, if there is one. The refund's state then
+    /// decides the answer.
     pub fn with_record(&self, call: &PaymentCall, answer: GatewayAnswer) -> (GatewayAnswer, Option<ProviderRefund>) {
         match self.refund_with_key(&call.key).map(Refund::describe) {
             Some(refund) => (refund.answer(&self.id.as_str().into()), Some(refund)),
@@ -63,9 +65,9 @@ impl Payment {
         }
     }
 
-    /// Applies a capture, cancellation or refund to this simulated payment, and returns the provider's response. If `step` is an
-    /// authorization, nothing changes and the response reports the payment's present state, because [`Payment::new`] has already handled
-    /// the authorization.
+    /// Applies a capture, cancellation or refund to this simulated payment, and returns the provider's response. If
+    /// `step` is an authorization, nothing changes and the response reports the payment's present state, because
+    /// [`Payment::new`] has already handled the authorization.
     pub fn carry_out(&mut self, step: PaymentStep, call: &PaymentCall) -> GatewayAnswer {
         use ProviderState::{Cancelled, Captured, Declined, Refunded};
         let refused = |reason: String| GatewayAnswer::Refused { reason };

@@ -4,8 +4,9 @@
 //! awaiting_buyer ─┬─► authorized ─► captured ─► refunded      all but captured ones ─► cancelled
 //! processing ─────┴─► declined
 //! ```
-//! The model has no clock, randomness or I/O. The code that uses it stores the payments, chooses their initial states, and injects faults.
-//! The payment worker and the gateways of real providers do not use the model, so it stays an independent reference for their tests.
+//! The model has no clock, randomness or I/O. The code that uses it stores the payments, chooses their initial states,
+//! and injects faults. The payment worker and the gateways of real providers do not use the model, so it stays an
+//! independent reference for their tests.
 
 mod bank;
 mod calls;

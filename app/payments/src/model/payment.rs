@@ -11,7 +11,8 @@ use crate::{PaymentCall, ProviderState};
 const FEE_PER_MILLE: u64 = 15;
 const FEE_FIXED: u64 = 25;
 
-/// A payment in the provider's model, with amounts in minor units. The sandbox stores and lists it, so its fields must not be renamed.
+/// A payment in the provider's model, with amounts in minor units. The sandbox stores and lists it, so its fields must
+/// not be renamed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Payment {
     /// The payment's id, chosen by the provider.
@@ -41,7 +42,8 @@ pub struct Payment {
     /// Reasons of the refunds that were refused, by idempotency key.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub refund_refusals: BTreeMap<String, String>,
-    /// Whether the period for refunding this payment has expired, so that the simulated provider refuses all further refunds.
+    /// Whether the period for refunding this payment has expired, so that the simulated provider refuses all further
+    /// refunds.
     #[serde(default)]
     pub refunds_expired: bool,
     /// The sum of the disputes that are not won.
@@ -49,9 +51,9 @@ pub struct Payment {
     pub disputed_amount: u64,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub disputes: Vec<Chargeback>,
-    /// The reason why the payment has failed after its capture; `None` if it has not failed. A failed payment has the status `refunded`,
-    /// and its `captured_amount` is lowered to the amount that was already refunded. For example, a payment of €100 with a refund of €30
-    /// then has a `captured_amount` of €30.
+    /// The reason why the payment has failed after its capture; `None` if it has not failed. A failed payment has the
+    /// status `refunded`, and its `captured_amount` is lowered to the amount that was already refunded. For example, a
+    /// payment of €100 with a refund of €30 then has a `captured_amount` of €30.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bounce: Option<String>,
     /// The provider's fee; 0 until the payment is captured.
@@ -91,12 +93,14 @@ impl Payment {
         }
     }
 
-    /// The captured amount less refunds; chargebacks are not deducted. €100 with €30 refunded and €20 charged back give €70.
+    /// The captured amount less refunds; chargebacks are not deducted. €100 with €30 refunded and €20 charged back give
+    /// €70.
     pub fn unrefunded(&self) -> u64 {
         self.captured_amount - self.refunded_amount
     }
 
-    /// The captured amount less refunds and chargebacks, at least 0. €100 with €30 refunded and €20 charged back give €50.
+    /// The captured amount less refunds and chargebacks, at least 0. €100 with €30 refunded and €20 charged back give
+    /// €50.
     pub fn balance(&self) -> u64 {
         self.unrefunded().saturating_sub(self.disputed_amount)
     }
@@ -106,7 +110,8 @@ impl Payment {
         matches!(self.status, AwaitingBuyer | Processing)
     }
 
-    /// Authorizes or declines a payment that awaits its buyer or the provider. Returns false, and changes nothing, in any other state.
+    /// Authorizes or declines a payment that awaits its buyer or the provider. Returns false, and changes nothing, in
+    /// any other state.
     pub fn decide(&mut self, is_authorized: bool) -> bool {
         let is_undecided = self.is_undecided();
         if is_undecided {

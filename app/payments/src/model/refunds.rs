@@ -117,8 +117,8 @@ impl Payment {
         Ok(&mut self.refunds[index])
     }
 
-    /// The error code if a refund of `part`, or of all that is left, is refused permanently; otherwise `None`. After a chargeback of
-    /// €60 on €100, a refund of more than €40 is refused.
+    /// The error code if a refund of `part`, or of all that is left, is refused permanently; otherwise `None`. After a
+    /// chargeback of €60 on €100, a refund of more than €40 is refused.
     pub fn final_refusal(&self, part: Option<u64>) -> Option<&'static str> {
         if self.disputed_amount > 0 && part.unwrap_or(self.unrefunded()) > self.balance() {
             return Some("charge_disputed");
@@ -139,8 +139,8 @@ impl Payment {
         }
     }
 
-    /// Lets the refund with this key fail, which returns its money to the payment. Returns false, and changes nothing, if there is no such
-    /// refund or if it has failed before.
+    /// Lets the refund with this key fail, which returns its money to the payment. Returns false, and changes nothing,
+    /// if there is no such refund or if it has failed before.
     pub fn fail_refund(&mut self, key: &str, reason: &str) -> bool {
         let live = |it: &&mut Refund| it.key == key && it.status != RefundState::Failed;
         let Some(refund) = self.refunds.iter_mut().find(live) else {
@@ -156,8 +156,8 @@ impl Payment {
 
     /// The payment's refunds and disputes.
     ///
-    /// Sandboxes before release 0.7 stored only the sum of the refunds. The part of the sum that the list lacks is one refund without an
-    /// id.
+    /// Sandboxes before release 0.7 stored only the sum of the refunds. The part of the sum that the list lacks is one
+    /// refund without an id.
     pub fn reading(&self) -> PaymentReading {
         let live = self.refunds.iter();
         let live = live.filter(|it| it.status != RefundState::Failed);

@@ -1,22 +1,23 @@
-//! Converts amounts between the minor units of ISO 4217, which Usher uses, and Stripe's "smallest units". Every amount that is sent to
-//! Stripe, read from Stripe, or given to Stripe's payment form is converted here.
+//! Converts amounts between the minor units of ISO 4217, which Usher uses, and Stripe's "smallest units". Every amount
+//! that is sent to Stripe, read from Stripe, or given to Stripe's payment form is converted here.
 //!
-//! Both units are the same for most currencies. The exceptions are listed at <https://docs.stripe.com/currencies>. That page also lists HUF
-//! and TWD, but only for payouts, so their amounts need no conversion.
+//! Both units are the same for most currencies. The exceptions are listed at <https://docs.stripe.com/currencies>. That
+//! page also lists HUF and TWD, but only for payouts, so their amounts need no conversion.
 
 use ledger::Money;
 
 /// How Stripe writes the amounts of a currency.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Rule {
-    /// Stripe uses the minor unit of ISO 4217, and the amount in that unit must be a multiple of `multiple_of`. For example, KWD has three
-    /// decimals and needs multiples of 10, so 5.120 KWD can be charged but 5.124 KWD cannot.
+    /// Stripe uses the minor unit of ISO 4217, and the amount in that unit must be a multiple of `multiple_of`. For
+    /// example, KWD has three decimals and needs multiples of 10, so 5.120 KWD can be charged but 5.124 KWD cannot.
     Same { multiple_of: u64 },
     /// The currency has no decimals, but Stripe expects two: 5 ISK are sent as 500.
     TwoZerosMore,
     /// The currency has two decimals in ISO 4217, but Stripe expects none: 500.00 MGA are sent as 500.
     TwoZerosLess,
-    /// Stripe does not support this currency. Amounts in it are refused, because guessing the currency's unit could charge the wrong price.
+    /// Stripe does not support this currency. Amounts in it are refused, because guessing the currency's unit could
+    /// charge the wrong price.
     Unsupported,
 }
 
@@ -40,7 +41,8 @@ pub(super) fn to_stripe(Money(amount): Money, currency: &str) -> Option<u64> {
     }
 }
 
-/// Converts an amount from Stripe's unit to minor units. A fee can have decimals that the currency lacks: 145.50 ISK become 146.
+/// Converts an amount from Stripe's unit to minor units. A fee can have decimals that the currency lacks: 145.50 ISK
+/// become 146.
 pub(super) fn from_stripe(amount: u64, currency: &str) -> Money {
     Money(match rule(currency) {
         Rule::Same { .. } | Rule::Unsupported => amount,
@@ -51,8 +53,8 @@ pub(super) fn from_stripe(amount: u64, currency: &str) -> Money {
 
 /// The smallest amount that Stripe charges in a currency, such as €0.50.
 ///
-/// This minimum applies if the account is paid out in the same currency. Otherwise Stripe applies the minimum of the payout currency, which
-/// Usher does not check in advance.
+/// This minimum applies if the account is paid out in the same currency. Otherwise Stripe applies the minimum of the
+/// payout currency, which Usher does not check in advance.
 pub(super) fn minimum(currency: &str) -> Money {
     Money(match currency {
         "USD" | "AUD" | "BRL" | "CAD" | "CHF" | "EUR" | "INR" | "NZD" | "SGD" | "JPY" => 50,
@@ -72,8 +74,8 @@ pub(super) fn minimum(currency: &str) -> Money {
 mod tests {
     use super::*;
 
-    /// Amounts are converted correctly to Stripe's units and back. The cases are the examples from Stripe's documentation, and the
-    /// currencies for which Stripe uses a different number of decimals than the shop.
+    /// Amounts are converted correctly to Stripe's units and back. The cases are the examples from Stripe's
+    /// documentation, and the currencies for which Stripe uses a different number of decimals than the shop.
     #[test]
     fn stripe_gets_and_reports_the_amount_that_the_shop_shows() {
         let rows = [

@@ -11,7 +11,8 @@ use super::{BUYER, KEY, ORDER};
 use crate::payer::parse_buyer;
 use crate::{Fee, ListedPayment, ProviderPayment, ProviderState};
 
-/// Parses a `PaymentIntent`; `None` if a field is missing or its status is unknown. `bank_page` is where the buyer confirms a payment.
+/// Parses a `PaymentIntent`; `None` if a field is missing or its status is unknown. `bank_page` is where the buyer
+/// confirms a payment.
 pub(super) fn read_intent(intent: &Value, bank_page: &str) -> Option<ProviderPayment> {
     let state = state_of(intent)?;
     let payment = ProviderPayment::new(intent["id"].as_str()?, state);
@@ -24,8 +25,8 @@ pub(super) fn read_intent(intent: &Value, bank_page: &str) -> Option<ProviderPay
     })
 }
 
-/// Whether a direct debit has failed at the buyer's bank. Usher sells the seats as soon as a debit is initiated, so this failure comes
-/// after the sale.
+/// Whether a direct debit has failed at the buyer's bank. Usher sells the seats as soon as a debit is initiated, so
+/// this failure comes after the sale.
 fn has_bounced(intent: &Value) -> bool {
     intent["status"] == "requires_payment_method"
         && reports_later(&intent["last_payment_error"]["payment_method"]["type"])
@@ -38,8 +39,8 @@ fn state_of(intent: &Value) -> Option<ProviderState> {
         "succeeded" if charge["refunded"] == true => ProviderState::Refunded,
         "succeeded" => ProviderState::Captured,
         "canceled" => ProviderState::Cancelled,
-        // A payment has this status from its beginning until a payment method has been accepted. Only the error tells that one
-        // was refused.
+        // A payment has this status from its beginning until a payment method has been accepted. Only the error tells
+        // that one was refused.
         "requires_payment_method" => match &intent["last_payment_error"] {
             Value::Null => ProviderState::Processing,
             _ if has_bounced(intent) => ProviderState::Refunded,
@@ -52,8 +53,8 @@ fn state_of(intent: &Value) -> Option<ProviderState> {
     })
 }
 
-/// Parses one `PaymentIntent` from Stripe's list of payments. The list must have been requested with each payment's latest charge and
-/// balance transaction included. The result has no chargebacks; they are added separately.
+/// Parses one `PaymentIntent` from Stripe's list of payments. The list must have been requested with each payment's
+/// latest charge and balance transaction included. The result has no chargebacks; they are added separately.
 pub(super) fn read_listed(intent: &Value) -> Option<ListedPayment> {
     let metadata = |name: &str| intent["metadata"][name].as_str().unwrap_or_default();
     let state = state_of(intent)?;

@@ -29,7 +29,8 @@ pub(super) enum Created {
 }
 
 impl Stripe {
-    /// Creates and confirms a payment. If Stripe has seen the idempotency key before, the result is that of the first call.
+    /// Creates and confirms a payment. If Stripe has seen the idempotency key before, the result is that of the first
+    /// call.
     pub(super) async fn create(&self, call: &PaymentCall) -> Created {
         let body = match self.creation(call) {
             Ok(body) => body,
@@ -69,12 +70,12 @@ impl Stripe {
         Created::Found(LookUp::Unknown)
     }
 
-    /// Builds the form body of the request that creates a payment at Stripe. The body depends only on `call` and the settings, because
-    /// Stripe refuses an idempotency key that is reused with other parameters.
+    /// Builds the form body of the request that creates a payment at Stripe. The body depends only on `call` and the
+    /// settings, because Stripe refuses an idempotency key that is reused with other parameters.
     ///
-    /// Cards and wallets use manual capture, which the other payment methods do not support. `capture_method` is therefore set for each
-    /// method and not for the whole payment. Stripe's form in the browser is configured in the same way
-    /// (<https://docs.stripe.com/payments/payment-element/migration-ct>).
+    /// Cards and wallets use manual capture, which the other payment methods do not support. `capture_method` is
+    /// therefore set for each method and not for the whole payment. Stripe's form in the browser is configured in the
+    /// same way (<https://docs.stripe.com/payments/payment-element/migration-ct>).
     pub(super) fn creation(&self, call: &PaymentCall) -> Result<String, NotPayable> {
         let (token, may_report_later) = unmark(&call.method);
         let purchase = Purchase {
@@ -117,8 +118,8 @@ impl Stripe {
         Ok(form(&fields))
     }
 
-    /// Finds a payment by its idempotency key. It pages through the list of payments, because Stripe's search is only eventually
-    /// consistent.
+    /// Finds a payment by its idempotency key. It pages through the list of payments, because Stripe's search is only
+    /// eventually consistent.
     pub(super) async fn search(&self, call: &PaymentCall) -> LookUp {
         let mut filter = String::new();
         if let Some(opened) = opening_of_key(&call.key) {
@@ -149,8 +150,8 @@ impl Stripe {
         LookUp::Unknown
     }
 
-    /// Parses the `PaymentIntent` in a response to `call`. `None` if it is not understood, or if its amount or currency differs from
-    /// the call's.
+    /// Parses the `PaymentIntent` in a response to `call`. `None` if it is not understood, or if its amount or currency
+    /// differs from the call's.
     pub(super) fn read(&self, call: &PaymentCall, intent: &Value) -> Option<ProviderPayment> {
         let currency = intent["currency"].as_str()?;
         let same_price = call.amount.is_zero()

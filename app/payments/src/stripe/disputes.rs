@@ -1,8 +1,9 @@
 //! Stripe's disputes: chargebacks, inquiries, and debits that fail after they have succeeded
 //! (<https://docs.stripe.com/disputes/how-disputes-work>, <https://docs.stripe.com/payments/sepa-debit>).
 //!
-//! Events arrive in any order, so the dispute's current state decides what is recorded, not the event's type. The amount comes from its
-//! balance transactions: if €40 of a dispute of €100 are won back, its status is `lost`, and €60 are recorded.
+//! Events arrive in any order, so the dispute's current state decides what is recorded, not the event's type. The
+//! amount comes from its balance transactions: if €40 of a dispute of €100 are won back, its status is `lost`, and €60
+//! are recorded.
 
 use ledger::payments::DisputeStatus;
 use serde_json::Value;
@@ -12,8 +13,9 @@ use super::errors::reason_of;
 use super::{KEY, ORDER, Stripe};
 use crate::{Dispute, DisputeNotice, ListedPayment, PaymentOrigin, ProviderState};
 
-/// Stripe's dispute reasons which mean that a direct debit has bounced: the bank has returned the debit, and the buyer has not disputed it.
-/// Stripe documents these names for ACH and Canadian debits, and describes the same cases for SEPA.
+/// Stripe's dispute reasons which mean that a direct debit has bounced: the bank has returned the debit, and the buyer
+/// has not disputed it. Stripe documents these names for ACH and Canadian debits, and describes the same cases for
+/// SEPA.
 const BOUNCE_REASONS: [&str; 3] = ["bank_cannot_process", "incorrect_account_details", "insufficient_funds"];
 
 /// Parses a Stripe dispute. `None` if it is an inquiry that has withdrawn no money, or is not understood.
@@ -41,8 +43,8 @@ pub(super) fn read_dispute(dispute: &Value) -> Option<Dispute> {
     })
 }
 
-/// The net amount that a dispute has withdrawn, in the dispute's currency and Stripe's unit: €100 withdrawn and €40 reinstated give
-/// €60. `None` if it has no balance transactions.
+/// The net amount that a dispute has withdrawn, in the dispute's currency and Stripe's unit: €100 withdrawn and €40
+/// reinstated give €60. `None` if it has no balance transactions.
 fn withdrawn(dispute: &Value) -> Option<u64> {
     let transactions = dispute["balance_transactions"].as_array().filter(|it| !it.is_empty())?;
     let claimed = dispute["amount"].as_i64()?;
@@ -72,8 +74,8 @@ fn withdrawn(dispute: &Value) -> Option<u64> {
 }
 
 impl Stripe {
-    /// Reads the order id and idempotency key from a payment's metadata, which a dispute does not include. `None` if the payment does
-    /// not exist, or Usher did not make it.
+    /// Reads the order id and idempotency key from a payment's metadata, which a dispute does not include. `None` if
+    /// the payment does not exist, or Usher did not make it.
     pub(super) async fn read_origin(&self, reference: &str) -> Result<Option<PaymentOrigin>, String> {
         match self.retrieve_intent(reference).await.ok_or("no answer")? {
             (200, intent) => {
@@ -103,11 +105,11 @@ impl Stripe {
         found.ok_or_else(|| format!("{id} is not listed as a dispute that has moved money"))
     }
 
-    /// Fetches a payment's disputes from Stripe and adds them to `payment`. Stripe's list of payments only says whether a payment is
-    /// disputed.
+    /// Fetches a payment's disputes from Stripe and adds them to `payment`. Stripe's list of payments only says whether
+    /// a payment is disputed.
     ///
-    /// The disputed total is the sum that Stripe has actually withdrawn, whatever the status of each dispute. A reconciliation can
-    /// therefore detect a status that Usher has misinterpreted.
+    /// The disputed total is the sum that Stripe has actually withdrawn, whatever the status of each dispute. A
+    /// reconciliation can therefore detect a status that Usher has misinterpreted.
     pub(super) async fn add_disputes(&self, payment: &mut ListedPayment) -> Result<(), String> {
         let disputes = self.disputes_of(&payment.reference).await?;
         let taken = disputes.iter().filter_map(withdrawn).fold(0, u64::saturating_add);

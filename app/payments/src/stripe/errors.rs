@@ -1,20 +1,20 @@
-//! Classification of Stripe's errors into final refusals and unknown outcomes (<https://docs.stripe.com/error-handling>,
-//! <https://docs.stripe.com/error-low-level>).
+//! Classification of Stripe's errors into final refusals and unknown outcomes
+//! (<https://docs.stripe.com/error-handling>, <https://docs.stripe.com/error-low-level>).
 
 use serde_json::Value;
 
-/// The classification of an error response from Stripe (any HTTP status other than 200). It tells whether the call may have had an effect,
-/// and whether to repeat it.
+/// The classification of an error response from Stripe (any HTTP status other than 200). It tells whether the call may
+/// have had an effect, and whether to repeat it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Failure {
     /// The call had no effect, and the same call never will have one: the bank declined, or the request is invalid.
     Refused { reason: String },
-    /// It is unclear what the call did, and repeating the call cannot help, because Stripe has stored a response for its idempotency key.
-    /// Either the stored response is a server error, or the key was first used with other parameters, for example by an earlier release.
-    /// The payment has to be looked up.
+    /// It is unclear what the call did, and repeating the call cannot help, because Stripe has stored a response for
+    /// its idempotency key. Either the stored response is a server error, or the key was first used with other
+    /// parameters, for example by an earlier release. The payment has to be looked up.
     Stored,
-    /// The call was not carried out now, or not completely: this node's API key is wrong, a rate limit is reached, or the same call is
-    /// still running. The call has to be repeated.
+    /// The call was not carried out now, or not completely: this node's API key is wrong, a rate limit is reached, or
+    /// the same call is still running. The call has to be repeated.
     Unknown,
 }
 
@@ -33,8 +33,8 @@ impl Failure {
     }
 }
 
-/// Whether Stripe has refused a call because of a rate limit, or because a concurrent call has locked the same object. In both cases Stripe
-/// has not used the call's idempotency key, so the call can be repeated.
+/// Whether Stripe has refused a call because of a rate limit, or because a concurrent call has locked the same object.
+/// In both cases Stripe has not used the call's idempotency key, so the call can be repeated.
 pub(super) fn is_limit(status: u16, body: &Value) -> bool {
     let code = body["error"]["code"].as_str();
     status == 429 || (status == 400 && matches!(code, Some("rate_limit" | "lock_timeout")))

@@ -1,7 +1,7 @@
 //! The payment methods that a house can choose (`payments.methods`), and what each of them can do.
 //!
-//! Names are those of Stripe's API. Sources: <https://docs.stripe.com/payments/payment-methods/payment-method-support> and the
-//! page of each method.
+//! Names are those of Stripe's API. Sources: <https://docs.stripe.com/payments/payment-methods/payment-method-support>
+//! and the page of each method.
 //!
 //! A SEPA direct debit counts as paid when it is ordered, and a bounce voids its tickets. Waiting for the bank would
 //! pin the seats for two weeks, and a paid debit can be taken back for eight more. The house bears that risk, so the
@@ -36,7 +36,8 @@ pub(super) struct Method {
     pub(super) kind: Kind,
     /// The ISO 4217 codes of the currencies that the method supports; empty for all that Stripe charges.
     currencies: &'static [&'static str],
-    /// Whether Stripe's minimum amount applies to the method. For example, €0.30 can be paid with iDEAL, but a card needs at least €0.50.
+    /// Whether Stripe's minimum amount applies to the method. For example, €0.30 can be paid with iDEAL, but a card
+    /// needs at least €0.50.
     has_minimum: bool,
 }
 
@@ -66,12 +67,12 @@ pub(super) static METHODS: [Method; 7] = [
     method("sepa_debit", Kind::ReportsLater, &["EUR"]),
 ];
 
-/// The time that a bank may need to report a failed direct debit (14 business days), rounded up. Direct debits are not offered if the event
-/// starts sooner than this, because unpaid tickets could then not be cancelled before the event.
+/// The time that a bank may need to report a failed direct debit (14 business days), rounded up. Direct debits are not
+/// offered if the event starts sooner than this, because unpaid tickets could then not be cancelled before the event.
 const REPORTED_WITHIN: Duration = Duration::from_hours(21 * 24);
 
-/// A suffix that Usher appends to Stripe's payment token to record that the buyer must not pay by direct debit. The suffix is unambiguous,
-/// because Stripe's tokens contain no `#`.
+/// A suffix that Usher appends to Stripe's payment token to record that the buyer must not pay by direct debit. The
+/// suffix is unambiguous, because Stripe's tokens contain no `#`.
 const NOT_LATER: &str = "#not_later";
 
 /// Whether Stripe's payment method `type` is a direct debit, whose failure is reported days later.
@@ -147,8 +148,9 @@ pub(super) fn payable(
     Ok(enough.collect())
 }
 
-/// Returns Stripe's payment token in the form that the ledger stores. If the event starts too soon to allow direct debits, the suffix
-/// `NOT_LATER` is appended. The payment worker relies on this suffix, because the worker does not know the event's date.
+/// Returns Stripe's payment token in the form that the ledger stores. If the event starts too soon to allow direct
+/// debits, the suffix `NOT_LATER` is appended. The payment worker relies on this suffix, because the worker does not
+/// know the event's date.
 pub(super) fn mark(token: &str, methods: &[&'static Method], purchase: &Purchase<'_>) -> String {
     let at_any_time = Purchase {
         starts_in: None,

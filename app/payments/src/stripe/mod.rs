@@ -1,14 +1,16 @@
-//! Stripe gateway: the buyer's browser prepares a payment, and this node creates and confirms its `PaymentIntent` in one call.
+//! Stripe gateway: the buyer's browser prepares a payment, and this node creates and confirms its `PaymentIntent` in
+//! one call.
 //!
-//! Cards and wallets use manual capture, so that the money is taken only after the seats are sold; other methods take it as soon as the
-//! buyer has confirmed (`methods.rs`). The browser exchanges the buyer's payment details for a confirmation token. If the bank requires
-//! a confirmation (3-D Secure) or has a page of its own, the buyer is sent to the shop's page `/o/{order}/bank`. The payment's client
-//! secret is in the URL's fragment, which browsers do not send to servers.
+//! Cards and wallets use manual capture, so that the money is taken only after the seats are sold; other methods take
+//! it as soon as the buyer has confirmed (`methods.rs`). The browser exchanges the buyer's payment details for a
+//! confirmation token. If the bank requires a confirmation (3-D Secure) or has a page of its own, the buyer is sent to
+//! the shop's page `/o/{order}/bank`. The payment's client secret is in the URL's fragment, which browsers do not send
+//! to servers.
 //!
-//! `errors.rs` classifies errors. Stripe replays the stored result of an idempotency key for at least 24 hours, including a 500, so a
-//! call that creates a payment is repeated if its response was lost. Two 500s for one key are a final failure once the list of payments
-//! does not contain the key. Captures and cancellations have no key: Stripe carries them out once for each payment, and a stored 500
-//! would block them for a day.
+//! `errors.rs` classifies errors. Stripe replays the stored result of an idempotency key for at least 24 hours,
+//! including a 500, so a call that creates a payment is repeated if its response was lost. Two 500s for one key are a
+//! final failure once the list of payments does not contain the key. Captures and cancellations have no key: Stripe
+//! carries them out once for each payment, and a stored 500 would block them for a day.
 //!
 //! Only test servers and recorded responses have been used so far, not the live service.
 
@@ -63,8 +65,8 @@ const URL: &str = "https://api.stripe.com";
 /// The version of Stripe's API. Every call names it, so that an upgrade of the account's default version has no effect.
 const VERSION: &str = "2026-09-30.endive";
 /// The origins that the checkout page must allow for the scripts, frames and connections of Stripe.js
-/// (<https://docs.stripe.com/security/guide>). Google Maps is omitted although the guide lists it, because the shop does not use Stripe's
-/// address form. So is Link, which `form.js` turns off.
+/// (<https://docs.stripe.com/security/guide>). Google Maps is omitted although the guide lists it, because the shop
+/// does not use Stripe's address form. So is Link, which `form.js` turns off.
 const ORIGINS: &[&str] = &[
     "https://js.stripe.com",
     "https://*.js.stripe.com",
@@ -178,8 +180,8 @@ fn headers<'a>(method: &str, authorization: &'a str) -> Vec<Header<'a>> {
 }
 
 impl Stripe {
-    /// Sends a request to Stripe, with an idempotency key unless `key` is empty. Returns the status and the JSON body; `None` if the
-    /// outcome is unknown.
+    /// Sends a request to Stripe, with an idempotency key unless `key` is empty. Returns the status and the JSON body;
+    /// `None` if the outcome is unknown.
     async fn call(&self, method: &str, path: &str, key: &str, body: &str) -> Option<(u16, Value)> {
         let mut headers = headers(method, &self.authorization);
         if !key.is_empty() {
@@ -296,8 +298,8 @@ impl PaymentGateway for Stripe {
         Ok(methods::mark(method, &self.methods, purchase))
     }
 
-    /// Fetches Stripe's fingerprint of a card or bank account. A card has the same fingerprint whichever buyer uses it at this Stripe
-    /// account.
+    /// Fetches Stripe's fingerprint of a card or bank account. A card has the same fingerprint whichever buyer uses it
+    /// at this Stripe account.
     fn fingerprint<'a>(&'a self, method: &'a str) -> BoxFuture<'a, Option<String>> {
         async move {
             let (path, details) = if method.starts_with("ctoken_") {
@@ -356,9 +358,10 @@ impl PaymentGateway for Stripe {
 
     /// Fetches the current state of a payment from Stripe.
     ///
-    /// If the payment's id is not known, the call that creates the payment is repeated with the same idempotency key, and Stripe returns
-    /// the original result. If the original call never arrived, the repeated call authorizes the payment, which the caller must then
-    /// capture or cancel. If the key may have expired at Stripe, the list of payments is searched instead.
+    /// If the payment's id is not known, the call that creates the payment is repeated with the same idempotency key,
+    /// and Stripe returns the original result. If the original call never arrived, the repeated call authorizes the
+    /// payment, which the caller must then capture or cancel. If the key may have expired at Stripe, the list of
+    /// payments is searched instead.
     fn look_up<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, LookUp> {
         async move {
             if !call.reference.is_empty() {

@@ -1,9 +1,9 @@
 //! Client-side rate limiting of calls to Stripe, with retries of those that Stripe refused because of a limit.
 //!
 //! Stripe documents 25 requests a second for each endpoint, and 100 in total, or 25 with test keys
-//! (<https://docs.stripe.com/rate-limits>). For concurrent requests, Stripe's support names the same 100 and 25. The limits apply per
-//! account. Nodes do not divide them among themselves, because a large sale is paid through the few nodes that lead its shards. If the
-//! nodes together exceed a limit, Stripe answers 429.
+//! (<https://docs.stripe.com/rate-limits>). For concurrent requests, Stripe's support names the same 100 and 25. The
+//! limits apply per account. Nodes do not divide them among themselves, because a large sale is paid through the few
+//! nodes that lead its shards. If the nodes together exceed a limit, Stripe answers 429.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
@@ -18,16 +18,17 @@ use tokio::time::{Instant, sleep, sleep_until};
 use super::errors::is_limit;
 use crate::transport::Transport;
 
-/// The number of calls to Stripe that an order needs: one reads the payment method, one creates the payment, and one captures it.
+/// The number of calls to Stripe that an order needs: one reads the payment method, one creates the payment, and one
+/// captures it.
 const CALLS_PER_ORDER: u32 = 3;
-/// The maximum number of retries of a call that Stripe has refused because of a rate limit. The pauses double, so the last retry is made
-/// after 8 s.
+/// The maximum number of retries of a call that Stripe has refused because of a rate limit. The pauses double, so the
+/// last retry is made after 8 s.
 const REPEATS_MAX: u32 = 5;
-/// The highest admission rates that an organizer may enter for a waiting room, in orders per minute. The first value applies with Stripe's
-/// live keys, and the second with its test keys.
+/// The highest admission rates that an organizer may enter for a waiting room, in orders per minute. The first value
+/// applies with Stripe's live keys, and the second with its test keys.
 ///
-/// Both values are higher than the rates that Stripe can serve, so that API clients written for release 0.2.0 get no error. The rate that
-/// is actually used is capped at what Stripe can serve.
+/// Both values are higher than the rates that Stripe can serve, so that API clients written for release 0.2.0 get no
+/// error. The rate that is actually used is capped at what Stripe can serve.
 const ACCEPTED: [u32; 2] = [3_000, 750];
 /// Rate limit of calls about refunds, so that the refunds of a cancelled event leave capacity for payments.
 const REFUNDS_PER_SECOND: u32 = 10;
@@ -71,8 +72,8 @@ impl Limits {
 pub(super) struct Paced<T> {
     inner: T,
     limits: Limits,
-    /// For each Stripe endpoint, the earliest time at which the rate limit allows the next call. The entry with the key [`ALL`] is for the
-    /// rate limit that all endpoints share.
+    /// For each Stripe endpoint, the earliest time at which the rate limit allows the next call. The entry with the key
+    /// [`ALL`] is for the rate limit that all endpoints share.
     free_at: Mutex<BTreeMap<String, Instant>>,
 }
 
@@ -178,8 +179,8 @@ mod tests {
         pause: Duration::from_millis(1),
     };
 
-    /// Stripe's documented rate limits allow a waiting room to admit buyers for 1,500 orders per minute in live mode, and for 500 in test
-    /// mode.
+    /// Stripe's documented rate limits allow a waiting room to admit buyers for 1,500 orders per minute in live mode,
+    /// and for 500 in test mode.
     #[test]
     fn a_waiting_room_admits_no_more_people_than_stripe_serves() {
         assert_eq!(Limits::of(true).orders_per_minute(), 1_500);

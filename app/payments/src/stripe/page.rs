@@ -7,12 +7,14 @@ use super::errors::reason_of;
 
 pub(super) struct Page {
     pub items: Vec<Value>,
-    /// The id of this page's last item, after which the next page of Stripe's list starts. `None` if this is the last page.
+    /// The id of this page's last item, after which the next page of Stripe's list starts. `None` if this is the last
+    /// page.
     pub next: Option<String>,
 }
 
 impl Stripe {
-    /// Fetches the page of a list that follows the item with the id `after`. `path` must already contain a query string.
+    /// Fetches the page of a list that follows the item with the id `after`. `path` must already contain a query
+    /// string.
     ///
     /// # Errors
     /// Stripe does not answer, or its response is not a list.

@@ -1,7 +1,8 @@
 //! Refunds through Stripe.
 //!
-//! Usher stores the idempotency key and the claim in each refund's metadata, so that a read of the payment tells its own refunds from those
-//! in the dashboard. A refund can fail or be cancelled for weeks after it has succeeded, and then never succeeds again.
+//! Usher stores the idempotency key and the claim in each refund's metadata, so that a read of the payment tells its
+//! own refunds from those in the dashboard. A refund can fail or be cancelled for weeks after it has succeeded, and
+//! then never succeeds again.
 
 use futures::future::join;
 use ledger::payments::{PaymentStep, RefundStatus};

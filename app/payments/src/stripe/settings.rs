@@ -10,8 +10,8 @@ pub(super) struct Keys<'a> {
 }
 
 impl<'a> Keys<'a> {
-    /// Reads Stripe's secret key and publishable key from the settings. Both must be present, and they must both be live keys or both be
-    /// test keys. Error messages never contain a key.
+    /// Reads Stripe's secret key and publishable key from the settings. Both must be present, and they must both be
+    /// live keys or both be test keys. Error messages never contain a key.
     pub(super) fn of(settings: &'a ProviderSettings) -> Result<Self, SettingError> {
         let missing = |field| SettingError::new(field, "is required for stripe");
         let secret = settings.secret_key.as_deref();
@@ -35,8 +35,8 @@ impl<'a> Keys<'a> {
     }
 }
 
-/// Returns `Some(true)` for a Stripe API key in live mode, and `Some(false)` for a key in test mode. Returns `None` if the key states
-/// neither mode, or does not begin with one of the prefixes in `kinds`.
+/// Returns `Some(true)` for a Stripe API key in live mode, and `Some(false)` for a key in test mode. Returns `None` if
+/// the key states neither mode, or does not begin with one of the prefixes in `kinds`.
 fn is_live(key: &str, kinds: &[&str]) -> Option<bool> {
     let mut kinds = kinds.iter();
     kinds.find_map(|kind| match key.strip_prefix(kind)?.split_once('_')? {

@@ -1,5 +1,5 @@
-//! Tests of the Stripe gateway against scripted responses and webhooks in Stripe's format. They cover timeouts, errors, rate limits,
-//! pending refunds and disputes.
+//! Tests of the Stripe gateway against scripted responses and webhooks in Stripe's format. They cover timeouts, errors,
+//! rate limits, pending refunds and disputes.
 
 mod books;
 pub(super) mod contract;
@@ -26,12 +26,12 @@ use crate::{
 const THIS_ORDER: &str = "018f0000-0000-7000-8000-000000000001";
 const THIS_KEY: &str = "the-key";
 
-/// One scripted call to the fake Stripe server: the expected HTTP request line, and the status and body of the response. With status 0, the
-/// server closes the connection without a response.
+/// One scripted call to the fake Stripe server: the expected HTTP request line, and the status and body of the
+/// response. With status 0, the server closes the connection without a response.
 type Exchange = (&'static str, u16, Value);
 
-/// Starts a fake Stripe server that answers requests with the scripted responses, one after another, and records the full text of each
-/// request.
+/// Starts a fake Stripe server that answers requests with the scripted responses, one after another, and records the
+/// full text of each request.
 async fn server(script: Vec<Exchange>) -> (String, Arc<Mutex<Vec<String>>>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
@@ -225,8 +225,8 @@ fn rows() -> Vec<(PaymentStep, Vec<Exchange>, GatewayAnswer)> {
     ]
 }
 
-/// Asserts that the requests that the fake Stripe server has received (`seen`) match the expected request lines (`script`). Only a request
-/// that creates a payment or a refund may have an idempotency key.
+/// Asserts that the requests that the fake Stripe server has received (`seen`) match the expected request lines
+/// (`script`). Only a request that creates a payment or a refund may have an idempotency key.
 fn check_requests(about: &str, script: &[&str], seen: &[String]) {
     assert_eq!(script.len(), seen.len(), "{about}: {seen:#?}");
     for (expected, request) in script.iter().zip(seen) {

@@ -1,5 +1,5 @@
-//! Parsing of Stripe's webhooks. Stripe may send a webhook twice, and may send webhooks in any order. Duplicates are harmless, because the
-//! ledger ignores a result that it has already recorded.
+//! Parsing of Stripe's webhooks. Stripe may send a webhook twice, and may send webhooks in any order. Duplicates are
+//! harmless, because the ledger ignores a result that it has already recorded.
 
 use serde::Deserialize;
 use serde_json::Value;
@@ -104,7 +104,8 @@ fn failed_refund(refund: &Value) -> Notice {
     }
 }
 
-/// The notice for a dispute's webhook. `None` for an inquiry, which withdraws no money, and for a dispute that is not understood.
+/// The notice for a dispute's webhook. `None` for an inquiry, which withdraws no money, and for a dispute that is not
+/// understood.
 fn dispute(object: &Value) -> Option<Notice> {
     let dispute = read_dispute(object)?;
     Some(match object["payment_intent"].as_str() {

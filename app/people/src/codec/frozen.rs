@@ -7,7 +7,8 @@ use bytes::Bytes;
 use crate::People;
 use crate::owners::Owners;
 
-/// A copy that shares the memory of the tables, without the separate indexes, which no snapshot contains. It can only be encoded.
+/// A copy that shares the memory of the tables, without the separate indexes, which no snapshot contains. It can only
+/// be encoded.
 pub struct FrozenPeople(People);
 
 impl FrozenPeople {

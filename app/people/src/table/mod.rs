@@ -1,8 +1,8 @@
 //! An ordered map for millions of records, with secondary indexes, whose copies share their memory (ADR 0095).
 //!
-//! Records are stored without gaps in chunks, in the order of their arrival, and a chunk is copied when it is first changed. Keys
-//! are random, so a tree of records would copy nearly all its nodes during a rush. Here only the last chunks and the indexes change,
-//! and an index has four bytes for a record. No operation moves more than a chunk.
+//! Records are stored without gaps in chunks, in the order of their arrival, and a chunk is copied when it is first
+//! changed. Keys are random, so a tree of records would copy nearly all its nodes during a rush. Here only the last
+//! chunks and the indexes change, and an index has four bytes for a record. No operation moves more than a chunk.
 //!
 //! The order of the chunks depends on the table's history, and is never visible.
 

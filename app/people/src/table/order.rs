@@ -12,8 +12,8 @@ pub(super) const START: Position = (0, 0);
 
 #[derive(Clone)]
 pub(super) struct Order<Key> {
-    /// No run is empty. Each has a bound, which is at least its highest key and less than the next run's lowest. The search for a run
-    /// therefore reads no rows, each of which would be a cache miss.
+    /// No run is empty. Each has a bound, which is at least its highest key and less than the next run's lowest. The
+    /// search for a run therefore reads no rows, each of which would be a cache miss.
     runs: Vec<(Key, Arc<Vec<u32>>)>,
 }
 

@@ -1,7 +1,9 @@
-//! Goal: no sequence of commands makes the people's store panic, breaks an invariant, or changes it by a rejected command.
+//! Goal: no sequence of commands makes the people's store panic, breaks an invariant, or changes it by a rejected
+//! command.
 //!
-//! Method: seeded random sequences of all commands, with limits so small that they are reached, at cluster version 4, at 5, and across
-//! the raise. `USHER_PROPERTY_SECONDS` sets the length of the run. A failure names the seed of its sequence.
+//! Method: seeded random sequences of all commands, with limits so small that they are reached, at cluster version 4,
+//! at 5, and across the raise. `USHER_PROPERTY_SECONDS` sets the length of the run. A failure names the seed of its
+//! sequence.
 
 mod commands;
 mod random;
@@ -20,7 +22,8 @@ use prost::Message;
 use self::commands::{GENERATORS, Values, kind};
 use self::random::Random;
 
-/// A run goes on beyond its time until it has reached every command and every rejection, and fails if that takes more sequences.
+/// A run goes on beyond its time until it has reached every command and every rejection, and fails if that takes more
+/// sequences.
 const SEQUENCES_TO_COVER_MAX: u64 = 1_000;
 const COMMANDS_PER_SEQUENCE: usize = 200;
 /// The version of the last release.

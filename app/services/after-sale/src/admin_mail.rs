@@ -1,7 +1,8 @@
-//! Emails to a house's admins, and the notices about changes with which an intruder could divert money or data, or keep access.
+//! Emails to a house's admins, and the notices about changes with which an intruder could divert money or data, or keep
+//! access.
 //!
-//! A notice is queued before its change is proposed, because a caller could otherwise suppress it by closing the connection. A change
-//! that then fails has caused a needless notice.
+//! A notice is queued before its change is proposed, because a caller could otherwise suppress it by closing the
+//! connection. A change that then fails has caused a needless notice.
 
 use api_types::problem::Problem;
 use base::auth::rights::{is_admin, runs_shop};

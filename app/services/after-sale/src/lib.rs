@@ -1,5 +1,5 @@
-//! The services around sold tickets: their holders, waiting lists, wallets and doors, the feed of changes, and the reconciliation
-//! after a restore.
+//! The services around sold tickets: their holders, waiting lists, wallets and doors, the feed of changes, and the
+//! reconciliation after a restore.
 
 pub mod account;
 pub mod admin_mail;
@@ -14,7 +14,8 @@ pub mod subscriptions;
 pub mod texts;
 pub mod wallet;
 
-/// Private parts that `api/tests/services/after_sale/` tests on their own. Inline tests would make cargo compile this crate twice.
+/// Private parts that `api/tests/services/after_sale/` tests on their own. Inline tests would make cargo compile this
+/// crate twice.
 #[doc(hidden)]
 pub mod parts {
     pub use crate::standby::end_mail::message as end_message;

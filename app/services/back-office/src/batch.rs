@@ -1,7 +1,7 @@
 //! Time budget and item results of batches: reseating, guest lists and series of dates.
 //!
-//! A batch calls the service for a single item once per item. Each of these calls can be repeated, so a batch stores nothing, and
-//! the client finishes it by sending it again.
+//! A batch calls the service for a single item once per item. Each of these calls can be repeated, so a batch stores
+//! nothing, and the client finishes it by sending it again.
 
 use std::time::Duration;
 

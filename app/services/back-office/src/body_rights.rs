@@ -1,4 +1,5 @@
-//! The right that a caller needs before a large request body is read. The service checks again, with what the body names.
+//! The right that a caller needs before a large request body is read. The service checks again, with what the body
+//! names.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -15,7 +16,8 @@ pub enum BodyRight {
     Member(Task),
     /// All of these at the event in the path.
     Event(&'static [Task]),
-    /// At any event, because only the body or a stored record names it. Buyers pass: their routes are about their own orders.
+    /// At any event, because only the body or a stored record names it. Buyers pass: their routes are about their own
+    /// orders.
     AnyEvent(Task),
 }
 

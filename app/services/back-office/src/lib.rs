@@ -1,4 +1,5 @@
-//! The services of organizers and box offices, and the jobs that archive events and erase old data. No buyer waits for them.
+//! The services of organizers and box offices, and the jobs that archive events and erase old data. No buyer waits for
+//! them.
 
 pub mod archive;
 pub mod backup_place;
@@ -40,7 +41,8 @@ pub mod texts;
 pub mod translations;
 pub mod vouchers;
 
-/// Private parts that `api/tests/services/back_office/` tests on their own. Inline tests would make cargo compile this crate twice.
+/// Private parts that `api/tests/services/back_office/` tests on their own. Inline tests would make cargo compile this
+/// crate twice.
 #[doc(hidden)]
 pub mod parts {
     pub use crate::batch::TimeBudget;

@@ -1,4 +1,5 @@
-//! The sources of emails besides the outbox. The leader sends the emails of these lists, and a development node shows them.
+//! The sources of emails besides the outbox. The leader sends the emails of these lists, and a development node shows
+//! them.
 
 use api_types::accounts::MailList;
 use api_types::problem::Problem;

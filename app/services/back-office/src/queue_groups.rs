@@ -1,7 +1,7 @@
 //! The groups of a waiting room for its organizer: their domains and sizes, and exemptions.
 //!
-//! The ledger stores no domain but those of exemptions, so a group is named after the profile of one of its accounts. The domain of a
-//! small family is personal data: a group that keeps all its entries is listed only if it is exempt.
+//! The ledger stores no domain but those of exemptions, so a group is named after the profile of one of its accounts.
+//! The domain of a small family is personal data: a group that keeps all its entries is listed only if it is exempt.
 
 use std::cmp::Reverse;
 use std::sync::Arc;
@@ -83,8 +83,8 @@ pub async fn change(
     Ok(view(Some(domain), group.ok_or_else(no_groups)?))
 }
 
-/// The domain of a group as people read it. `record` is the event or phase with the waiting room. `None` if none of the group's first
-/// accounts has a stored address at it.
+/// The domain of a group as people read it. `record` is the event or phase with the waiting room. `None` if none of the
+/// group's first accounts has a stored address at it.
 ///
 /// # Errors
 /// This node has no replica of the waiting room, or cannot decrypt a profile.

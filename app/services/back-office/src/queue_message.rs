@@ -1,5 +1,5 @@
-//! The organizer's message to the people in a waiting room. It is stored with each event or phase that shows it, because a front has
-//! only the records that it sells.
+//! The organizer's message to the people in a waiting room. It is stored with each event or phase that shows it,
+//! because a front has only the records that it sells.
 
 use api_types::problem::{Code, FieldCause, Problem};
 use api_types::queue::{MESSAGE_CHARS_MAX, QueueMessageRequest};

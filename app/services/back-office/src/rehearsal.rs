@@ -1,7 +1,8 @@
-//! The two reads of `usher rehearse` in the real shop: the event that it copies, and the queues beside which it must not run (ADR 0161).
+//! The two reads of `usher rehearse` in the real shop: the event that it copies, and the queues beside which it must
+//! not run (ADR 0161).
 //!
-//! [`Original`] is all that a rehearsal learns. It is built from the requests that create events and phases, so it has no place for a
-//! buyer, a code, a list, a member or a key.
+//! [`Original`] is all that a rehearsal learns. It is built from the requests that create events and phases, so it has
+//! no place for a buyer, a code, a list, a member or a key.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -45,7 +46,8 @@ pub struct Original {
     /// The event, or the nights of its tour that are not over, closed or cancelled.
     /// They keep their dates unless the sale has begun or they are near.
     pub nights: Vec<CreateRequest>,
-    /// Those that have not ended, in their order. A shared code is left out, and a list has become as many generated codes.
+    /// Those that have not ended, in their order. A shared code is left out, and a list has become as many generated
+    /// codes.
     pub phases: Vec<PhaseRequest>,
     /// The hall plans and pictures that these name, in hexadecimal, by id.
     pub documents: BTreeMap<String, String>,

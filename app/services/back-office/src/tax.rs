@@ -32,7 +32,8 @@ pub async fn show(context: &Context, caller: Caller, event_id: &str) -> Result<T
     Ok(tax.unwrap_or_default())
 }
 
-/// The time and the tax of each of an order's documents that states any, in minor units. That of corrections is negative.
+/// The time and the tax of each of an order's documents that states any, in minor units. That of corrections is
+/// negative.
 ///
 /// # Errors
 /// `NOT_READY` if this node lacks the event's hall plan, or a change of the event that a document states.
@@ -46,7 +47,8 @@ pub fn of_documents(context: &Context, order: &Order) -> Result<Vec<(Timestamp, 
     Ok(stated.filter(|(_, tax)| *tax != 0).collect())
 }
 
-/// The seller and the tax with which a house's new events start, also if they were saved through another node a moment ago.
+/// The seller and the tax with which a house's new events start, also if they were saved through another node a moment
+/// ago.
 pub(crate) async fn house_tax(context: &Context, house: HouseId) -> Result<Option<catalogue::Tax>, Problem> {
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(SYSTEM, deadline).await?;

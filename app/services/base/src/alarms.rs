@@ -1,7 +1,8 @@
 //! The list of the shop's problems, and the handle through which a node's parts report theirs.
 //!
-//! A source either reports each result of its check, or registers a function that reads state which the node has anyway. Readers get the
-//! result from `SaleContext::own_alarms` or `SaleContext::shop_alarms`, and check nothing themselves.
+//! A source either reports each result of its check, or registers a function that reads state which the node has
+//! anyway. Readers get the result from `SaleContext::own_alarms` or `SaleContext::shop_alarms`, and check nothing
+//! themselves.
 //!
 //! A kind has a fixed severity, effect and remedy. A source adds only the cause, in English, because it quotes systems
 //! and providers. A check that could not run is an entry too. Readers combine their node's list with the others'
@@ -20,7 +21,8 @@ type Check = Arc<dyn Fn() -> Vec<Alarm> + Send + Sync>;
 
 /// This node's alarms. Clones share them.
 ///
-/// A `subject` tells the things of one kind apart, such as domains or payment accounts. It is empty if there is only one.
+/// A `subject` tells the things of one kind apart, such as domains or payment accounts. It is empty if there is only
+/// one.
 #[derive(Clone, Default)]
 pub struct Alarms(Arc<Mutex<State>>);
 
@@ -44,7 +46,8 @@ impl Alarms {
         self.state().node = Some(node);
     }
 
-    /// Records the result of a check that has run. A cause begins the problem or replaces its cause, and `None` ends it.
+    /// Records the result of a check that has run. A cause begins the problem or replaces its cause, and `None` ends
+    /// it.
     pub fn report(&self, kind: AlarmKind, subject: &str, cause: Option<String>) {
         let (mut state, key) = (self.state(), (kind, subject.to_owned()));
         state.unchecked.remove(&key);
@@ -54,13 +57,15 @@ impl Alarms {
         };
     }
 
-    /// Records that a check could not run. That is listed until its next [`Self::report`], and a problem that it has found stays.
+    /// Records that a check could not run. That is listed until its next [`Self::report`], and a problem that it has
+    /// found stays.
     pub fn report_unchecked(&self, kind: AlarmKind, subject: &str, why: &str) {
         let (key, alarm) = ((kind, subject.to_owned()), Alarm::unchecked(kind, why));
         self.state().unchecked.insert(key, alarm);
     }
 
-    /// Adds a function that every reader of the list calls. It has to be fast, and must not own a context, which would never be freed.
+    /// Adds a function that every reader of the list calls. It has to be fast, and must not own a context, which would
+    /// never be freed.
     pub fn add_check(&self, check: impl Fn() -> Vec<Alarm> + Send + Sync + 'static) {
         self.state().checks.push(Arc::new(check));
     }

@@ -18,7 +18,8 @@ const VISIBLE_WITHIN: Duration = Duration::from_secs(2);
 /// Proposes a command until it is neither deferred nor refused as busy. `propose` gets the time that is left.
 ///
 /// # Errors
-/// `OutcomeUnknown` also after the deadline has passed with `Busy`, because the other transaction can be the same command.
+/// `OutcomeUnknown` also after the deadline has passed with `Busy`, because the other transaction can be the same
+/// command.
 pub async fn wait_for<F: Future<Output = Proposed>>(
     shards: &dyn Shards,
     shard: ShardId,

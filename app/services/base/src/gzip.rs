@@ -31,7 +31,8 @@ pub fn gzip_fast(plain: &[u8]) -> Bytes {
     compressed.into()
 }
 
-/// For seat maps, which change all the time. The fastest level has fixed codes, which double the size of a text of few letters.
+/// For seat maps, which change all the time. The fastest level has fixed codes, which double the size of a text of few
+/// letters.
 pub fn gzip_medium(plain: &[u8]) -> Bytes {
     gzip(plain, Compression::new(4))
 }

@@ -1,6 +1,7 @@
 //! Idempotency keys as services see them (ADR 0085).
 //!
-//! The HTTP layer binds a key to its first request. Services derive the ids of what they create from it, so that they can be repeated.
+//! The HTTP layer binds a key to its first request. Services derive the ids of what they create from it, so that they
+//! can be repeated.
 
 use api_types::problem::Problem;
 use catalogue::{CatalogueAcceptance, CatalogueCommand, CatalogueRejection, KeyBinding, text};
@@ -12,8 +13,8 @@ use crate::{Context, rejections};
 /// The source of the id of what a request creates.
 #[derive(Clone)]
 pub struct RequestKey {
-    /// `None` without an `Idempotency-Key`. It covers caller, key and content, so another caller, or another body after the binding
-    /// has expired, creates something else.
+    /// `None` without an `Idempotency-Key`. It covers caller, key and content, so another caller, or another body after
+    /// the binding has expired, creates something else.
     pub key: Option<String>,
     /// The `Idempotency-Key` itself, from which ids were derived below [`catalogue::version::IDEMPOTENCY_KEYS`].
     pub before_upgrade: Option<String>,

@@ -1,7 +1,7 @@
 //! Recent refusals by bot limits, failures of nodes and postponed sign-in codes, for the live page (ADR 0158).
 //!
-//! No log entry has them. Each process counts its own, and the processes exchange [`Report`]s. A report replaces the earlier ones of its
-//! process, so it can be lost, repeated and passed on.
+//! No log entry has them. Each process counts its own, and the processes exchange [`Report`]s. A report replaces the
+//! earlier ones of its process, so it can be lost, repeated and passed on.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Mutex, MutexGuard, PoisonError};

@@ -1,6 +1,7 @@
 //! Size limits and parsing of input. A refusal names the offending field.
 //!
-//! [`parse`] has one deserializer for each type, because each one is compiled separately. Only the sale adds a faster one.
+//! [`parse`] has one deserializer for each type, because each one is compiled separately. Only the sale adds a faster
+//! one.
 
 use api_types::problem::{Code, FieldCause, Problem};
 use catalogue::text;
@@ -17,7 +18,8 @@ pub const EVENT_BYTES_MAX: usize = 4 << 20;
 /// For uploaded files; no route accepts more.
 pub const FILE_BYTES_MAX: usize = 32 << 20;
 
-/// Objects and lists in a JSON body, each of which takes up to a hundred times its text in memory. The largest event has 10,000.
+/// Objects and lists in a JSON body, each of which takes up to a hundred times its text in memory. The largest event
+/// has 10,000.
 const JSON_PARTS_MAX: usize = 100_000;
 
 /// The parameter `format` of a list: JSON, or a file for a spreadsheet.
@@ -91,8 +93,8 @@ pub fn at_most(field: &str, count: usize, max: usize) -> Result<(), Problem> {
     }
 }
 
-/// Rewrites the numbers with a fraction of zero as integers. For JSON Schema, and so for clients that were generated from the
-/// OpenAPI document, `2.0` is an integer. `None` if the body contains none, or is no JSON.
+/// Rewrites the numbers with a fraction of zero as integers. For JSON Schema, and so for clients that were generated
+/// from the OpenAPI document, `2.0` is an integer. `None` if the body contains none, or is no JSON.
 fn with_whole_numbers(bytes: &[u8]) -> Option<Vec<u8>> {
     /// Returns whether anything was changed.
     fn simplify(value: &mut Value) -> bool {
@@ -147,7 +149,8 @@ pub fn field_in_message(message: &str) -> Option<String> {
     rest.split('`').next().map(str::to_owned)
 }
 
-/// The id of what an organizer creates with this `Idempotency-Key`. The label tells kinds of things apart, and never changes.
+/// The id of what an organizer creates with this `Idempotency-Key`. The label tells kinds of things apart, and never
+/// changes.
 pub fn id_of_key(label: &str, organizer: u128, key: &str) -> u128 {
     let mut hash = Sha256::new();
     hash.update(label);

@@ -1,5 +1,5 @@
-//! A shop's legal pages: legal notice, privacy policy, terms and contact. Each is a page of the organizer's own site, or a text that
-//! the shop shows.
+//! A shop's legal pages: legal notice, privacy policy, terms and contact. Each is a page of the organizer's own site,
+//! or a text that the shop shows.
 
 use http::Uri;
 use locale::Language;

@@ -48,7 +48,8 @@ pub mod versions;
 pub use context::{Context, Resources, SaleContext, Scope};
 pub use mail_domains;
 
-/// Private parts that `api/tests/services/base/` tests on their own. Inline tests would make cargo compile this crate twice.
+/// Private parts that `api/tests/services/base/` tests on their own. Inline tests would make cargo compile this crate
+/// twice.
 #[doc(hidden)]
 pub mod parts {
     pub use crate::caches::paper_logos::Paper;

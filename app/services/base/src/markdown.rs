@@ -1,8 +1,9 @@
 //! Organizers' Markdown as HTML and as plain text.
 //!
-//! Only this module's own tags reach the HTML: raw HTML stays visible text, a picture becomes a link, and links have one of
-//! [`SCHEMES`]. Texts that were written without Markdown in mind keep their meaning: line breaks, the numbers of lists, and a `+` at the
-//! start of a line stay, and so does an asterisk within a word, as in the German `Besucher*innen`.
+//! Only this module's own tags reach the HTML: raw HTML stays visible text, a picture becomes a link, and links have
+//! one of [`SCHEMES`]. Texts that were written without Markdown in mind keep their meaning: line breaks, the numbers of
+//! lists, and a `+` at the start of a line stay, and so does an asterisk within a word, as in the German
+//! `Besucher*innen`.
 
 use std::fmt::Write;
 use std::ops::Range;
@@ -141,7 +142,8 @@ impl Writer<'_> {
         Element::Inline(tag)
     }
 
-    /// `source` begins with the item's marker. Browsers would count on from the first number, and so change a list of dates.
+    /// `source` begins with the item's marker. Browsers would count on from the first number, and so change a list of
+    /// dates.
     fn item(&mut self, source: &str) -> Element {
         let digits = source.bytes().take_while(u8::is_ascii_digit).count();
         let (marker, attributes) = match &source[..digits] {

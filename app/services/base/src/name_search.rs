@@ -1,7 +1,7 @@
 //! The rule by which every search for people matches a typed text against names, email addresses and order numbers.
 //!
-//! Each typed word has to be a word of the person, its beginning, or a part of it. Case and accents are ignored, and `moller` and `moeller`
-//! both match Möller. Callers decide which texts of a person may be searched.
+//! Each typed word has to be a word of the person, its beginning, or a part of it. Case and accents are ignored, and
+//! `moller` and `moeller` both match Möller. Callers decide which texts of a person may be searched.
 
 use crate::spelling::{plain_words, replace_letters};
 
@@ -75,8 +75,8 @@ impl NameSearch {
         self.spellings.iter().filter_map(of_spelling).min()
     }
 
-    /// For a scan of many people's words: those of a match contain one of these texts. The texts of the best matches come first.
-    /// They are taken from the first word, because a domain comes last and is common to many people.
+    /// For a scan of many people's words: those of a match contain one of these texts. The texts of the best matches
+    /// come first. They are taken from the first word, because a domain comes last and is common to many people.
     pub fn needles(&self) -> Vec<&str> {
         let first_words = self.spellings.iter().filter_map(|words| words.first());
         let mut all = Vec::from_iter(first_words.flat_map(|word| patterns(word)));

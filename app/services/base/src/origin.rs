@@ -1,7 +1,8 @@
-//! Web origins (RFC 6454), which are compared as browsers write them: `https://tickets.example:443` is `https://tickets.example`.
+//! Web origins (RFC 6454), which are compared as browsers write them: `https://tickets.example:443` is
+//! `https://tickets.example`.
 //!
-//! Links are built from a setting's text instead. Identity providers compare their redirect URI letter by letter, and so do payment
-//! providers with the return URL of a repeated request.
+//! Links are built from a setting's text instead. Identity providers compare their redirect URI letter by letter, and
+//! so do payment providers with the return URL of a repeated request.
 
 use std::fmt;
 use std::net::IpAddr;
@@ -21,8 +22,8 @@ impl Origin {
         (is_bare && matches!(url.scheme(), "http" | "https")).then_some(Self(url))
     }
 
-    /// As [`Self::parse`], for a setting whose text becomes the beginning of links or part of a header. It must be in lower case and
-    /// ASCII, and have no slash at the end.
+    /// As [`Self::parse`], for a setting whose text becomes the beginning of links or part of a header. It must be in
+    /// lower case and ASCII, and have no slash at the end.
     pub fn parse_setting(text: &str) -> Option<Self> {
         let origin = Self::parse(text)?;
         let authority = text.strip_prefix(&origin.0[..Position::BeforeHost])?;
@@ -59,7 +60,8 @@ impl Origin {
         Some(self)
     }
 
-    /// Whether a request with this `Host` header is addressed to this origin. The scheme is unknown behind a proxy, and not compared.
+    /// Whether a request with this `Host` header is addressed to this origin. The scheme is unknown behind a proxy, and
+    /// not compared.
     pub fn matches_host_header(&self, header: &str) -> bool {
         Self::parse(&format!("{}://{header}", self.0.scheme())).as_ref() == Some(self)
     }

@@ -63,7 +63,8 @@ pub struct IndexedChanges {
     pub has_gaps: bool,
 }
 
-/// Id of the order or ticket under which a change is indexed. `None` if no history needs it: the ledger keeps payments and scans.
+/// Id of the order or ticket under which a change is indexed. `None` if no history needs it: the ledger keeps payments
+/// and scans.
 pub fn subject_of(change: &Change) -> Option<u128> {
     match change {
         Change::OrderPaid { order, .. } | Change::TicketsMoved { order, .. } => Some(order.order.0),

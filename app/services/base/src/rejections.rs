@@ -1,5 +1,5 @@
-//! Conversion of rejections of the ledger, the catalogue and the people's store to problems. The matches are exhaustive, so every
-//! new rejection needs a code to compile.
+//! Conversion of rejections of the ledger, the catalogue and the people's store to problems. The matches are
+//! exhaustive, so every new rejection needs a code to compile.
 
 use api_types::problem::{Code, FieldCause, Problem};
 use catalogue::{CatalogueRejection, text};

@@ -23,8 +23,8 @@ impl<K: Hash + Eq + Clone, V: Clone> ShortCache<K, V> {
         }
     }
 
-    /// The value of `key`, which `compute` returns if there is no recent one. Callers that ask for the same key meanwhile wait
-    /// for it, so `compute` must be short.
+    /// The value of `key`, which `compute` returns if there is no recent one. Callers that ask for the same key
+    /// meanwhile wait for it, so `compute` must be short.
     pub fn get<E>(&self, key: K, now: Timestamp, compute: impl FnOnce() -> Result<V, E>) -> Result<V, E> {
         let entry = self.entries.get_or_insert_with(&key, Entry::default);
         let mut entry = entry.lock().unwrap_or_else(PoisonError::into_inner);

@@ -2,7 +2,8 @@
 
 use charts::formats::words;
 
-/// The words of a text in lower case, without accents. Also replaces the letters that Unicode does not decompose into a base and an accent.
+/// The words of a text in lower case, without accents. Also replaces the letters that Unicode does not decompose into a
+/// base and an accent.
 pub fn plain_words(text: &str) -> Vec<String> {
     words(&replace_letters(text, |letter| match letter {
         'ł' => Some("l"),

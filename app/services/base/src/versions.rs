@@ -1,7 +1,7 @@
 //! The version that a change expects.
 //!
-//! A service compares it with the state from which it builds its command, and the command names that state. So of two changes that
-//! expect one version, only one is stored.
+//! A service compares it with the state from which it builds its command, and the command names that state. So of two
+//! changes that expect one version, only one is stored.
 
 use api_types::problem::{Code, Problem};
 use serde_json::Value;

@@ -1,13 +1,15 @@
 //! Refund of a cancelled event's orders that an exchange has paid with online money (ADR 0111).
 //!
-//! That money belongs to the payment of the first order in the chain of exchanges, which can be in another shard or in the archive.
+//! That money belongs to the payment of the first order in the chain of exchanges, which can be in another shard or in
+//! the archive.
 //!
 //! 1. [`suspend`] suspends the order, so that no clerk can pay out its debt.
 //! 2. The cancellation voids the tickets as usual, which makes their money a debt.
-//! 3. [`refund`] refunds that amount to the first order's payment. This loss is carried along the chain, and settles the debt. Then the
-//!    suspension ends.
+//! 3. [`refund`] refunds that amount to the first order's payment. This loss is carried along the chain, and settles
+//!    the debt. Then the suspension ends.
 //!
-//! Every step can be repeated, and the open suspension shows a new leader what is left to do. Money that cannot go back stays a debt.
+//! Every step can be repeated, and the open suspension shows a new leader what is left to do. Money that cannot go back
+//! stays a debt.
 
 use api_types::problem::Problem;
 use base::{Context, rejections};
@@ -22,7 +24,8 @@ use crate::payment_notices::carry_losses;
 
 const SUSPENSION_ID: &str = "exchange:cancelled";
 
-/// The first step, for any paid order of a cancelled event. It does nothing unless an exchange has brought online money to the order.
+/// The first step, for any paid order of a cancelled event. It does nothing unless an exchange has brought online money
+/// to the order.
 ///
 /// # Errors
 /// The order must not be refunded yet, and the call has to be repeated.
@@ -111,7 +114,8 @@ async fn find_source(live: &Context, id: OrderId) -> Result<Option<Source>, Prob
     Ok(source)
 }
 
-/// The debt that can go back. Under another suspension, such as that of a bank debit, it may have been paid already, and is left to a clerk.
+/// The debt that can go back. Under another suspension, such as that of a bank debit, it may have been paid already,
+/// and is left to a clerk.
 async fn debt(live: &Context, id: OrderId) -> Result<Money, Problem> {
     live.backend.catch_up(id.home(), live.config.limits.deadline).await?;
     live.read(id.home(), |ledger, _| {

@@ -1,5 +1,5 @@
-//! The services that handle buyers' requests. A purchase passes through the modules in this sequence: `events`, `queue`, `accounts`,
-//! `reserve`, `checkout`, `payment_notices`, and then `tickets`, `receipts` and `mails`.
+//! The services that handle buyers' requests. A purchase passes through the modules in this sequence: `events`,
+//! `queue`, `accounts`, `reserve`, `checkout`, `payment_notices`, and then `tickets`, `receipts` and `mails`.
 
 pub mod accounts;
 pub mod bank_transfer;
@@ -21,8 +21,8 @@ pub mod texts;
 pub mod tickets;
 pub mod vouchers;
 
-/// Exposes internal items to the tests in `api/tests/services/sale/`. The tests are kept outside this crate, because tests inside it would
-/// make cargo compile the crate a second time.
+/// Exposes internal items to the tests in `api/tests/services/sale/`. The tests are kept outside this crate, because
+/// tests inside it would make cargo compile the crate a second time.
 #[doc(hidden)]
 pub mod parts {
     pub use crate::accounts::passkeys::ceremony::{Ceremony, RelyingParty, is_public_key};

@@ -1,5 +1,5 @@
-//! The list of everyone who has access to a restored state. Removals that no scheduled backup has recorded are lost, and only the
-//! operator can know them.
+//! The list of everyone who has access to a restored state. Removals that no scheduled backup has recorded are lost,
+//! and only the operator can know them.
 
 use std::collections::BTreeSet;
 use std::fmt;

@@ -1,7 +1,8 @@
 //! The audit log in backups, restores and recoveries.
 //!
-//! A snapshot has only the newest records, so a full backup has a file with the earlier ones. All of them become the feed of the new
-//! cluster's system group. They are facts without an event there, so readers of the feed do not get old changes again.
+//! A snapshot has only the newest records, so a full backup has a file with the earlier ones. All of them become the
+//! feed of the new cluster's system group. They are facts without an event there, so readers of the feed do not get old
+//! changes again.
 
 use std::fs::{self, File};
 use std::io::Write;
@@ -20,8 +21,8 @@ use super::manifest::{AUDIT_FILE, Part};
 use super::{BackupError, digest};
 use crate::admin_client::AdminClient;
 
-/// Saves the records before those of `state` into the backup in `dir`. `None` if there are none, and below the cluster version at which
-/// every node sends them and reads such a manifest.
+/// Saves the records before those of `state` into the backup in `dir`. `None` if there are none, and below the cluster
+/// version at which every node sends them and reads such a manifest.
 pub(super) async fn download(
     node: &AdminClient,
     state: &ClusterState,

@@ -225,7 +225,8 @@ impl Bucket {
         Ok(())
     }
 
-    /// Continues a broken download as long as each attempt brings more bytes. The library does so only in the first three minutes.
+    /// Continues a broken download as long as each attempt brings more bytes. The library does so only in the first
+    /// three minutes.
     pub(super) async fn get(&self, into: &Path) -> Result<(), BackupError> {
         let response = self.store.get(&self.prefix).await;
         let response = response.map_err(|error| self.failed(error))?;

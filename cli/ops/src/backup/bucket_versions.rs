@@ -1,7 +1,7 @@
 //! Deletion of one version of an object (<https://docs.aws.amazon.com/AmazonS3/latest/API/API_DeleteObject.html>).
 //!
-//! In a bucket with versions, which is Backblaze's default, a plain deletion only hides the object. The library has no call for
-//! versions, so it only signs the request.
+//! In a bucket with versions, which is Backblaze's default, a plain deletion only hides the object. The library has no
+//! call for versions, so it only signs the request.
 
 use std::time::Duration;
 

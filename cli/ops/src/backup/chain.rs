@@ -42,7 +42,8 @@ impl Chain {
         Self::open_with(dir, Backup::open)
     }
 
-    /// Like [`Self::open`], without reading [`Manifest::other_parts`]. An incremental backup would otherwise read the whole archive.
+    /// Like [`Self::open`], without reading [`Manifest::other_parts`]. An incremental backup would otherwise read the
+    /// whole archive.
     pub(super) fn open_state(dir: &Path) -> Result<Self, BackupError> {
         Self::open_with(dir, Backup::open_state)
     }
@@ -104,7 +105,8 @@ impl Chain {
         files.collect()
     }
 
-    /// Checks that the chain has every file to which a state refers, except those that the newest manifest lists as missing.
+    /// Checks that the chain has every file to which a state refers, except those that the newest manifest lists as
+    /// missing.
     pub(super) fn check_complete(&self, state: &ClusterState) -> Result<(), BackupError> {
         let (files, needed) = (self.files(), server::blobs::referenced(&state.replicas));
         let listed = &self.newest().manifest.missing_files;

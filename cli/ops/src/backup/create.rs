@@ -338,8 +338,9 @@ async fn download_since(dir: &Path, nodes: &Nodes, previous: &Chain) -> Result<R
     }))
 }
 
-/// Downloads the files that the previous backups lack. Those that were `used` only before the cut serve restore points, and are left
-/// out if the nodes have removed them. Also returns the files that the state needs and no reachable node has.
+/// Downloads the files that the previous backups lack. Those that were `used` only before the cut serve restore points,
+/// and are left out if the nodes have removed them. Also returns the files that the state needs and no reachable node
+/// has.
 async fn download_files(
     dir: &Path,
     nodes: &Nodes,
@@ -361,8 +362,8 @@ async fn download_files(
     Ok((parts, missing))
 }
 
-/// Applies a downloaded log up to index `last`, and returns the entries after it. Adds the files to which the state refers on the
-/// way to `used`.
+/// Applies a downloaded log up to index `last`, and returns the entries after it. Adds the files to which the state
+/// refers on the way to `used`.
 fn apply_log(
     dir: &Path,
     group: u32,

@@ -42,8 +42,8 @@ pub enum Dependency {
     MessageReceived { from: ShardId, to: ShardId, number: u64 },
     /// A shard has this version of an event: the catalogue has it, too, live or archived, or has deleted the event.
     EventInCatalogue { event: EventId, version: u64 },
-    /// The catalogue records that a shard has this version of an event: the shard has it, or has removed the event, or has dropped it
-    /// for an archiving that the catalogue has not undone.
+    /// The catalogue records that a shard has this version of an event: the shard has it, or has removed the event, or
+    /// has dropped it for an archiving that the catalogue has not undone.
     EventInstalled {
         event: EventId,
         shard: ShardId,
@@ -57,18 +57,19 @@ pub enum Dependency {
         shard: ShardId,
         generation: HoldGeneration,
     },
-    /// The home shard has redeemed a pass: the waiting room of the event or phase, in `shard`, has admitted the buyer with
-    /// this index.
+    /// The home shard has redeemed a pass: the waiting room of the event or phase, in `shard`, has admitted the buyer
+    /// with this index.
     BuyerAdmitted { event: EventId, shard: ShardId, index: u64 },
-    /// Shard `known_in` has an order or a count of a buyer or a card: their registrar, `shard`, has applied their claim.
+    /// Shard `known_in` has an order or a count of a buyer or a card: their registrar, `shard`, has applied their
+    /// claim.
     HomeClaimed {
         event: EventId,
         shard: ShardId,
         claimant: Claimant,
         known_in: ShardId,
     },
-    /// A shard has this mark: the catalogue has taken the step that leads to it. That is `Begin` for every mark, `Record` for a
-    /// dropped event, and `BeginRestore` for one that is open again after its `Record`.
+    /// A shard has this mark: the catalogue has taken the step that leads to it. That is `Begin` for every mark,
+    /// `Record` for a dropped event, and `BeginRestore` for one that is open again after its `Record`.
     MarkInCatalogue {
         event: EventId,
         shard: ShardId,
@@ -378,8 +379,8 @@ fn add_dependencies_of(
     }
 }
 
-/// The event or phase whose waiting room has issued an order's pass, and the buyer's index in it. `None` without a pass, and after the
-/// phase was archived or deleted.
+/// The event or phase whose waiting room has issued an order's pass, and the buyer's index in it. `None` without a
+/// pass, and after the phase was archived or deleted.
 pub(crate) fn admitted_by<'a>(home: &'a Ledger, order: &Order) -> Option<(&'a EventPlan, u64)> {
     let (plan, index) = match QueuePass::phase_and_index(order.pass_index()?) {
         (0, index) => (&home.event(order.event)?.plan, index),

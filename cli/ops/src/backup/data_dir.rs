@@ -1,7 +1,7 @@
 //! Replacement of a node's files within its data directory, which may be a mount point in a read-only parent.
 //!
-//! New files are written into a staging folder, and then moved up. A node refuses to start while that folder exists, so it never
-//! uses a part of them.
+//! New files are written into a staging folder, and then moved up. A node refuses to start while that folder exists, so
+//! it never uses a part of them.
 
 use std::fs;
 use std::io::ErrorKind;
@@ -22,8 +22,8 @@ pub const READ_MODEL: &str = "read-model";
 pub const HISTORY_FILE: &str = "backup-history.json";
 /// Persisted: the directory of the scheduled backups, and where its disk was mounted.
 pub const MOUNT_FILE: &str = "backup-mount.json";
-/// What a node stores; operators may keep other files beside it. In this order, an interrupted move leaves a directory that is
-/// still refused as damaged.
+/// What a node stores; operators may keep other files beside it. In this order, an interrupted move leaves a directory
+/// that is still refused as damaged.
 const STORED: [&str; 20] = [
     "admitted",
     "wal",
@@ -46,8 +46,8 @@ const STORED: [&str; 20] = [
     "identity",
     NODE_ID_FILE,
 ];
-/// Beginnings of the names that a directory without a node's data may have: those of a volume or a home directory, data that was
-/// moved aside, and what remains then.
+/// Beginnings of the names that a directory without a node's data may have: those of a volume or a home directory, data
+/// that was moved aside, and what remains then.
 const HARMLESS: [&str; 8] = [
     ".",
     "lost+found",

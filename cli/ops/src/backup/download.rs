@@ -75,8 +75,8 @@ impl Nodes {
         Ok(true)
     }
 
-    /// Writes an archived event, a hall plan or a picture into a backup's directory, from the first node that sends it intact.
-    /// `None`: the nodes that have answered, and their peers, do not have it.
+    /// Writes an archived event, a hall plan or a picture into a backup's directory, from the first node that sends it
+    /// intact. `None`: the nodes that have answered, and their peers, do not have it.
     pub(super) async fn download_file(&self, key: BlobKey, dir: &Path) -> Result<Option<Part>, BackupError> {
         let file = manifest::blob_file(key);
         let path = dir.join(&file);

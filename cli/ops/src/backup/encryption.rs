@@ -1,8 +1,8 @@
 //! Authenticated encryption of a backup's files, with AES-256-GCM in chunks.
 //!
-//! Persisted: `docs/reference/encrypted-backups.md` specifies the format. A chunk's nonce has its number and marks the last one, so
-//! chunks cannot be reordered or cut off (STREAM: Hoang, Reyhanitabar, Rogaway and Vizár, 2015). The file's name is the associated
-//! data, and the hashes in the manifest tie the files of a chain together.
+//! Persisted: `docs/reference/encrypted-backups.md` specifies the format. A chunk's nonce has its number and marks the
+//! last one, so chunks cannot be reordered or cut off (STREAM: Hoang, Reyhanitabar, Rogaway and Vizár, 2015). The
+//! file's name is the associated data, and the hashes in the manifest tie the files of a chain together.
 
 use std::fs::{self, File};
 use std::io::{self, Read, Write};

@@ -1,7 +1,8 @@
 //! The list of people whose data was erased and of revoked consents to news, kept outside of backups.
 //!
-//! A backup contains the data of everyone who had not been erased when it was taken. A restore therefore applies the newest
-//! list, so that the restored cluster does not have data that a person has had erased, or a consent that they have revoked.
+//! A backup contains the data of everyone who had not been erased when it was taken. A restore therefore applies the
+//! newest list, so that the restored cluster does not have data that a person has had erased, or a consent that they
+//! have revoked.
 
 use std::path::Path;
 

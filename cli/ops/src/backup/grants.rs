@@ -1,7 +1,8 @@
 //! The access to a cluster at its newest scheduled backup, saved beside the backups.
 //!
-//! An earlier state has keys, webhooks, members, roles, passkeys and sessions that were withdrawn since, and a state keeps no lasting record of a withdrawal. A restore
-//! therefore withdraws whatever a later list lacks. A list has only ids and hashes, and names no buyer.
+//! An earlier state has keys, webhooks, members, roles, passkeys and sessions that were withdrawn since, and a state
+//! keeps no lasting record of a withdrawal. A restore therefore withdraws whatever a later list lacks. A list has only
+//! ids and hashes, and names no buyer.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -163,8 +164,8 @@ impl Grants {
         std::fs::write(path, text).map_err(BackupError::file(path))
     }
 
-    /// Withdraws what the lists lack that are later than `state`. It grants nothing. Returns the members who were removed or demoted,
-    /// and are locked instead, because their house has no other admin.
+    /// Withdraws what the lists lack that are later than `state`. It grants nothing. Returns the members who were
+    /// removed or demoted, and are locked instead, because their house has no other admin.
     pub(super) fn apply_later(
         lists: &[Self],
         state: &mut ClusterState,
@@ -224,7 +225,8 @@ impl Grants {
         former.collect()
     }
 
-    /// The commands that disable the webhooks that this list lacks, or has with another URL. An admin can enable them again.
+    /// The commands that disable the webhooks that this list lacks, or has with another URL. An admin can enable them
+    /// again.
     fn disablings(&self, catalogue: &Catalogue) -> Vec<CatalogueCommand> {
         let all = catalogue.subscriptions().values();
         let withdrawn = all.filter(|it| it.is_enabled() && !self.webhooks.contains(&receiver_hash(it)));
@@ -239,7 +241,8 @@ impl Grants {
         commands.collect()
     }
 
-    /// The commands that give webhooks the secrets of this list. The earlier secret expires as if it was rotated at `at_ms`.
+    /// The commands that give webhooks the secrets of this list. The earlier secret expires as if it was rotated at
+    /// `at_ms`.
     fn rotations(&self, catalogue: &Catalogue, at_ms: u64) -> Vec<CatalogueCommand> {
         let rotations = catalogue.subscriptions().values().filter_map(|it| {
             let &(_, generation) = self.webhook_secrets.iter().find(|(id, _)| *id == it.id.0)?;
@@ -303,7 +306,8 @@ impl Grants {
         withdrawn
     }
 
-    /// The commands that withdraw from the staff and members of `restored`, which describes `people`, what this list lacks.
+    /// The commands that withdraw from the staff and members of `restored`, which describes `people`, what this list
+    /// lacks.
     fn changes_of(&self, restored: &Self, people: &People) -> Vec<PeopleCommand> {
         let staff = restored.staff.iter().filter_map(|&(person, roles)| {
             let later = self.staff.iter().find(|(id, _)| *id == person);

@@ -1,4 +1,5 @@
-//! A local copy of the state of the newest chain in a bucket, so that a backup need not download the chain that it continues.
+//! A local copy of the state of the newest chain in a bucket, so that a backup need not download the chain that it
+//! continues.
 //!
 //! A run moves the copy into its temporary directory, and moves it back only after it has succeeded.
 
@@ -27,7 +28,8 @@ pub(super) async fn is_usable(copy: &Path, length: usize, stored: &Location, tra
         && fs::read(copy.join(HASH_FILE)).is_ok_and(|own| own == hash)
 }
 
-/// Moves the state of the backup `new`, and of those beside it that it continues, to `kept`. There, it is called `name`.
+/// Moves the state of the backup `new`, and of those beside it that it continues, to `kept`. There, it is called
+/// `name`.
 pub(super) fn keep(new: &Path, name: &str, manifest: &Manifest, kept: &Path) -> io::Result<()> {
     for part in manifest.parts().filter(|part| !is_state(&part.file)) {
         fs::remove_file(new.join(&part.file))?;

@@ -61,7 +61,8 @@ pub struct Manifest {
     /// The files that the state refers to, and that neither a node nor a backup that this one continues had.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub missing_files: Vec<MissingFile>,
-    /// The shards that had no majority. Their copies may lack acknowledged entries, also ones on which other groups depend.
+    /// The shards that had no majority. Their copies may lack acknowledged entries, also ones on which other groups
+    /// depend.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub lost_shards: BTreeSet<u32>,
     /// In a full backup, the audit records that are older than those in the system group's snapshot.
@@ -210,7 +211,8 @@ impl Manifest {
         })
     }
 
-    /// Whether the log of some group ends later than in `other`, and that of none earlier. As in Raft, the term decides first.
+    /// Whether the log of some group ends later than in `other`, and that of none earlier. As in Raft, the term decides
+    /// first.
     pub fn is_ahead_of(&self, other: &Self) -> bool {
         let ends = |manifest: &Self| -> Vec<(u64, u64)> {
             let groups = manifest.groups.iter();

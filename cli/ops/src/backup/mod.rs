@@ -12,8 +12,8 @@
 //! groups, built outside any running cluster. Creating, verifying and restoring all go through it, so what is
 //! restored is what was verified. The [`files`] to which the state refers are stored once in a chain of backups.
 //!
-//! [`transfer`] copies backups to and from a [`location`], with optional [`encryption`]. A [`repository`] holds many of them,
-//! such as the [`scheduled`] ones.
+//! [`transfer`] copies backups to and from a [`location`], with optional [`encryption`]. A [`repository`] holds many of
+//! them, such as the [`scheduled`] ones.
 //!
 //! Protects P1 to P4 for everything acknowledged before the backup began. ADR 0010 says what is lost;
 //! [`reconcile`] lists the money that moved after the cut.

@@ -1,10 +1,11 @@
 //! Deletion of a cluster's scheduled backups: the expired ones, and the oldest others while their disk is short.
 //!
-//! A chain expires when a verified full backup that follows all of it is itself older than the retention period. So the whole
-//! period can be restored, and neither a long series of failures nor a clock that jumps ahead deletes the newest chain.
+//! A chain expires when a verified full backup that follows all of it is itself older than the retention period. So the
+//! whole period can be restored, and neither a long series of failures nor a clock that jumps ahead deletes the newest
+//! chain.
 //!
-//! The last good copy of anything stays: the newest intact chain, each chain with a file or a shard that newer ones lack, and the
-//! last one from before a violated invariant.
+//! The last good copy of anything stays: the newest intact chain, each chain with a file or a shard that newer ones
+//! lack, and the last one from before a violated invariant.
 
 use std::collections::BTreeMap;
 
@@ -30,8 +31,8 @@ pub(super) struct Store<'a> {
 }
 
 impl Store<'_> {
-    /// Deletes the chains that no restore to `horizon_s` or later needs, and then others as long as `is_short`. Without a horizon,
-    /// none has expired. `names` are those of one cluster, newest first.
+    /// Deletes the chains that no restore to `horizon_s` or later needs, and then others as long as `is_short`. Without
+    /// a horizon, none has expired. `names` are those of one cluster, newest first.
     ///
     /// `is_short` gets the bytes that can still be deleted, and says whether that would help.
     ///
@@ -76,8 +77,8 @@ impl Store<'_> {
         Ok(given_up)
     }
 
-    /// Deletes `former` backups in `place`, newest first, if this store covers the whole period since `horizon_s` without them:
-    /// its chains at both ends are intact, and lack nothing.
+    /// Deletes `former` backups in `place`, newest first, if this store covers the whole period since `horizon_s`
+    /// without them: its chains at both ends are intact, and lack nothing.
     pub(super) async fn expire_former(
         &self,
         names: &[ScheduledName],
@@ -263,7 +264,8 @@ fn chains(names: &[ScheduledName]) -> Vec<Names> {
     chains
 }
 
-/// `None` for a copy that is damaged, unreadable or under another key. A failure of the object store shows nothing about the copy.
+/// `None` for a copy that is damaged, unreadable or under another key. A failure of the object store shows nothing
+/// about the copy.
 fn if_readable<T>(read: Result<T, BackupError>) -> Result<Option<T>, BackupError> {
     match read {
         Err(error @ BackupError::Cluster(_)) => Err(error),

@@ -101,8 +101,8 @@ async fn names(root: &Location) -> Vec<ScheduledName> {
     names.flatten().collect()
 }
 
-/// Prunes a directory that is short while it has more than `space` backups. Returns the times of those that are left, and the number
-/// of those that were given up.
+/// Prunes a directory that is short while it has more than `space` backups. Returns the times of those that are left,
+/// and the number of those that were given up.
 async fn prune(root: &Location, job: &Job, space: usize) -> (Vec<i64>, usize) {
     let run = Run {
         job,

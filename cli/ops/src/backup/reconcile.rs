@@ -1,7 +1,8 @@
-//! `usher backup reconcile` before the first start: the list of [`after_sale::restore::losses`], for a restored data directory.
+//! `usher backup reconcile` before the first start: the list of [`after_sale::restore::losses`], for a restored data
+//! directory.
 //!
-//! The restored state is equal on all nodes, so it is not changed, and only a running node moves money. `--apply` leaves a file with which
-//! the node resumes the shop when it starts.
+//! The restored state is equal on all nodes, so it is not changed, and only a running node moves money. `--apply`
+//! leaves a file with which the node resumes the shop when it starts.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,5 +1,5 @@
-//! A directory or prefix with many backups, scheduled or manual: their list, the choice of one, and the saved lists of erased
-//! people and of grants.
+//! A directory or prefix with many backups, scheduled or manual: their list, the choice of one, and the saved lists of
+//! erased people and of grants.
 
 use std::collections::BTreeMap;
 
@@ -164,8 +164,9 @@ async fn manifest_for_order(backup: &Location, transfer: &Transfer) -> Result<Ma
     }
 }
 
-/// The complete backup with the latest date, unless that date is in the future and one of the next `compared_max` has a later state: a
-/// clock that was ahead leaves old backups with late dates. `names` are those of one cluster, with the latest date first.
+/// The complete backup with the latest date, unless that date is in the future and one of the next `compared_max` has a
+/// later state: a clock that was ahead leaves old backups with late dates. `names` are those of one cluster, with the
+/// latest date first.
 async fn newest(
     root: &Location,
     transfer: &Transfer,
@@ -188,7 +189,8 @@ async fn newest(
     while let (Some(name), Some(manifest)) = (others.next(), manifests.next().await) {
         match manifest {
             Ok(manifest) if manifest.is_ahead_of(&state) => {
-                // Only a date in the future is known to be wrong. Otherwise the two may be of clusters that have had the same id.
+                // Only a date in the future is known to be wrong. Otherwise the two may be of clusters that have had
+                // the same id.
                 let is_misdated = ScheduledName::parse(chosen).is_some_and(|it| it.id.at > Timestamp::now());
                 if !is_misdated || ScheduledName::parse(name).is_none() {
                     return Err(BackupError::Invalid(format!(
@@ -206,8 +208,8 @@ async fn newest(
     Ok(root.join(chosen))
 }
 
-/// The people in the lists beside a scheduled backup, including those whom clusters that were restored from it have erased.
-/// `None` if its cluster has no list there, and for a manual backup, beside which a list could be out of date.
+/// The people in the lists beside a scheduled backup, including those whom clusters that were restored from it have
+/// erased. `None` if its cluster has no list there, and for a manual backup, beside which a list could be out of date.
 pub async fn saved_erasures(
     backup: &Location,
     manifest: &Manifest,

@@ -4,11 +4,11 @@
 //! old cluster cannot join it. An additional entry after the system group's cut records the *origin cluster*
 //! in the catalogue: the id under which payment keys and signing keys were first derived, and still are.
 //!
-//! Every directory records the [`Origin`], a hash of the written state, by which nodes that were restored differently refuse each
-//! other.
+//! Every directory records the [`Origin`], a hash of the written state, by which nodes that were restored differently
+//! refuse each other.
 //!
-//! A shard whose copy lags behind the other groups is restored as it was: without a majority, until an operator repairs it. It would
-//! otherwise sell seats again that orders in other shards have.
+//! A shard whose copy lags behind the other groups is restored as it was: without a majority, until an operator repairs
+//! it. It would otherwise sell seats again that orders in other shards have.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -306,9 +306,9 @@ pub(crate) fn audit_entry(new: Uuid, action: &str, about: String) -> AuditEntry 
     }
 }
 
-/// Appends the new cluster's first own entries: they close the shop, and record the origin cluster, `audit_entry` in the audit log, the
-/// start of a new series of document numbers, and the rollback of each shard. Staff have to sign in again. The changes depend only on the state and on the new cluster's id, so they are
-/// the same for every node.
+/// Appends the new cluster's first own entries: they close the shop, and record the origin cluster, `audit_entry` in
+/// the audit log, the start of a new series of document numbers, and the rollback of each shard. Staff have to sign in
+/// again. The changes depend only on the state and on the new cluster's id, so they are the same for every node.
 pub(crate) fn set_origin_cluster(
     state: &mut ClusterState,
     files: &Files,
@@ -341,8 +341,8 @@ pub(crate) fn set_origin_cluster(
     Ok(())
 }
 
-/// Raises every group to the version at which a shop can be closed, and a rollback turns unanswered refunds into debts. The new cluster
-/// has no nodes yet that would need a lower version.
+/// Raises every group to the version at which a shop can be closed, and a rollback turns unanswered refunds into debts.
+/// The new cluster has no nodes yet that would need a lower version.
 pub(crate) fn raise(state: &mut ClusterState, audit_entry: &AuditEntry) -> Result<(), BackupError> {
     let to = version::REFUND_FACTS;
     if state.replicas.catalogue.read(|it, _, _| it.version()) < to {

@@ -1,7 +1,8 @@
 //! HTTP transport for `object_store` whose requests time out when they make no progress, however long they take.
 //!
-//! The library's own timeout bounds a whole request. Its read timeout suits downloads, but it runs from the start of a request to the
-//! head of the response, and so bounds a whole upload. Uploads therefore have a client of their own, which observes the body.
+//! The library's own timeout bounds a whole request. Its read timeout suits downloads, but it runs from the start of a
+//! request to the head of the response, and so bounds a whole upload. Uploads therefore have a client of their own,
+//! which observes the body.
 
 use std::io;
 use std::sync::Arc;

@@ -1,8 +1,8 @@
 //! The encrypted copy of a shop's settings and secrets that `usher serve` keeps beside its backups.
 //!
-//! Each cluster writes only the file with its own id, so neither a new shop nor a restored copy can replace that of another. Lists
-//! and pruning of backups look at folders only. The contents are the caller's, and are encrypted in memory, so that a full
-//! temporary directory cannot stop the backups.
+//! Each cluster writes only the file with its own id, so neither a new shop nor a restored copy can replace that of
+//! another. Lists and pruning of backups look at folders only. The contents are the caller's, and are encrypted in
+//! memory, so that a full temporary directory cannot stop the backups.
 
 use jiff::Timestamp;
 use uuid::Uuid;

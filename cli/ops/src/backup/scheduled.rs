@@ -1,7 +1,8 @@
 //! One run of the backup schedule: prunes, and takes, stores and verifies a backup if one is due (ADR 0109).
 //!
-//! The store is the schedule's only state. Nodes need no lock: their backups have different names, and two backups can continue
-//! the same one. A backup is completed only after it was read back and replayed, so every complete one is verified.
+//! The store is the schedule's only state. Nodes need no lock: their backups have different names, and two backups can
+//! continue the same one. A backup is completed only after it was read back and replayed, so every complete one is
+//! verified.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -29,7 +30,8 @@ const DAY_S: i64 = 86_400;
 const CLOCK_LEAD_S_MAX: i64 = 60;
 /// Bounds the files that a backup or a restore reads, whatever the settings are.
 const CHAIN_LENGTH_MAX: usize = 500;
-/// Longest time for which a chain in a bucket is continued from its local copy, without reading it. Providers bill each read.
+/// Longest time for which a chain in a bucket is continued from its local copy, without reading it. Providers bill each
+/// read.
 const UNREAD_S_MAX: u32 = 3_600;
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -37,7 +39,8 @@ pub struct Job {
     pub settings: BackupSettings,
     pub cluster: Uuid,
     pub lineage: Uuid,
-    /// Id of the first record of the audit log, while the log has it. It differs in a cluster that was formed again under its id.
+    /// Id of the first record of the audit log, while the log has it. It differs in a cluster that was formed again
+    /// under its id.
     pub founding: Option<Uuid>,
     pub node: u64,
     /// `host:port` at which the node serves the routes of a backup.
@@ -56,11 +59,13 @@ pub struct Job {
     pub data_dir: Option<PathBuf>,
     /// Start of the newest backup that this node has seen in the store.
     pub known_s: Option<i64>,
-    /// Since when this node has used the store for this cluster. Backups of the lineage that had ended by then expire too.
+    /// Since when this node has used the store for this cluster. Backups of the lineage that had ended by then expire
+    /// too.
     pub used_since_s: Option<i64>,
     /// The shop's own directory for backups, in which they expire after a move.
     pub former_dir: Option<PathBuf>,
-    /// Where the state of a chain in a bucket is kept between runs. It has to be on the disk of the temporary directory.
+    /// Where the state of a chain in a bucket is kept between runs. It has to be on the disk of the temporary
+    /// directory.
     pub kept_dir: Option<PathBuf>,
 }
 
@@ -217,7 +222,8 @@ async fn try_run(
         job.is_last || (age_s < i64::from(job.settings.full_every_s) && chain.len() < CHAIN_LENGTH_MAX)
     });
     let at_s = match names.first().map(|name| name.id.at.as_second()) {
-        // The last backup has to sort after all others, even one of the same second. It waits, so that it is not dated ahead.
+        // The last backup has to sort after all others, even one of the same second. It waits, so that it is not dated
+        // ahead.
         Some(latest_s) if job.is_last && latest_s >= job.now_s => {
             tokio::time::sleep(Duration::from_secs(1)).await;
             latest_s + 1
@@ -279,7 +285,8 @@ impl Run<'_> {
 
     /// Deletes the backups that a restore or a move has left behind, once those in `names` cover the retention period.
     ///
-    /// A cluster that went on beside this one keeps its backups: it may be the real shop. The lists of erased people stay too.
+    /// A cluster that went on beside this one keeps its backups: it may be the real shop. The lists of erased people
+    /// stay too.
     pub(super) async fn expire_former(&self, names: &[ScheduledName]) -> Result<(), BackupError> {
         let (job, store) = (self.job, self.store());
         let former_dir = job.former_dir.clone().map(Location::Dir);
@@ -298,7 +305,8 @@ impl Run<'_> {
         Ok(())
     }
 
-    /// Deletes this node's failed attempts since the newest backup, and prunes. Other nodes may still be writing theirs.
+    /// Deletes this node's failed attempts since the newest backup, and prunes. Other nodes may still be writing
+    /// theirs.
     ///
     /// Returns [`Report::given_up`].
     pub(super) async fn clean_up(
@@ -341,7 +349,8 @@ impl Run<'_> {
         kept_chain::discard(kept).map_err(BackupError::file(kept))
     }
 
-    /// `length` is the number of backups that the store has of the chain of `previous`. Sets `damage` even if it fails afterwards.
+    /// `length` is the number of backups that the store has of the chain of `previous`. Sets `damage` even if it fails
+    /// afterwards.
     async fn take(
         &self,
         at_s: i64,
@@ -391,8 +400,8 @@ impl Run<'_> {
         Ok((name, created))
     }
 
-    /// Continues the chain as it is in `staging`, or else as it is stored. A chain that is damaged, or that this key or release cannot read, is followed by a
-    /// full backup.
+    /// Continues the chain as it is in `staging`, or else as it is stored. A chain that is damaged, or that this key or
+    /// release cannot read, is followed by a full backup.
     async fn create(
         &self,
         staging: &Path,

@@ -1,4 +1,5 @@
-//! Names of scheduled backups. They carry all that scheduling and pruning need, so that neither reads thousands of manifests.
+//! Names of scheduled backups. They carry all that scheduling and pruning need, so that neither reads thousands of
+//! manifests.
 
 use std::fmt;
 
@@ -16,7 +17,8 @@ pub(super) struct BackupId {
     pub(super) node: u64,
 }
 
-/// Persisted: `CLUSTER_TIME-nNODE_full`, or `CLUSTER_TIME-nNODE_after-TIME-nNODE` with the id of the chain's full backup.
+/// Persisted: `CLUSTER_TIME-nNODE_full`, or `CLUSTER_TIME-nNODE_after-TIME-nNODE` with the id of the chain's full
+/// backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct ScheduledName {
     pub(super) cluster: Uuid,

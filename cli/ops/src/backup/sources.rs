@@ -1,5 +1,5 @@
-//! Choice of the nodes from which a backup is downloaded: the first listed ones that can read the commit index of every group.
-//! A shard that has no majority comes from the node with the longest copy.
+//! Choice of the nodes from which a backup is downloaded: the first listed ones that can read the commit index of every
+//! group. A shard that has no majority comes from the node with the longest copy.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
@@ -170,7 +170,8 @@ impl Nodes {
                 .await
             {
                 Ok(view) if view.shards >= shards_min => return Ok(view),
-                // A starting node counts its shards before it waits for the leader, which can take longer than the deadline.
+                // A starting node counts its shards before it waits for the leader, which can take longer than the
+                // deadline.
                 Ok(_) if !std::mem::replace(&mut is_retry, true) => continue,
                 Ok(_) => BackupError::Cluster(format!(
                     "{}: the node is still starting, or the cluster is not initialized (usher init)",

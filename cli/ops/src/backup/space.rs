@@ -88,7 +88,8 @@ fn may_share_space(one: DiskCapacity, other: DiskCapacity) -> bool {
     one.total == other.total || one.free.abs_diff(other.free) < OWN_RESERVE_BYTES
 }
 
-/// Whether `surplus_bytes` more would end the shortage, make room for the next backup, or let the node take orders again.
+/// Whether `surplus_bytes` more would end the shortage, make room for the next backup, or let the node take orders
+/// again.
 fn is_short(disk: DiskCapacity, keep_free_bytes: u64, backup_bytes: u64, surplus_bytes: u64) -> bool {
     let reserve = disk.reserve(keep_free_bytes);
     let goals = [

@@ -1,7 +1,7 @@
 //! Check of a chain in its store, without a local copy and without a replay.
 //!
-//! A scheduled backup was replayed before it was completed, so it can be restored as long as its files have their hashes.
-//! Opening a chain reads only its manifests and the sizes of its files. Callers choose how much more they read.
+//! A scheduled backup was replayed before it was completed, so it can be restored as long as its files have their
+//! hashes. Opening a chain reads only its manifests and the sizes of its files. Callers choose how much more they read.
 
 use super::BackupError;
 use super::digest::Hasher;
@@ -63,8 +63,8 @@ impl<'a> StoredChain<'a> {
         Ok(())
     }
 
-    /// Reads a share of the files that an incremental backup does not need. The chain's length selects it, so a chain that gets
-    /// `turns_max` more backups has each of them read, if this is called for every `stride`th one.
+    /// Reads a share of the files that an incremental backup does not need. The chain's length selects it, so a chain
+    /// that gets `turns_max` more backups has each of them read, if this is called for every `stride`th one.
     pub(super) async fn read_share(&self, turns_max: u64, stride: usize) -> Result<(), BackupError> {
         let mut parts = Vec::new();
         for (backup, manifest) in self.backups.iter().rev() {

@@ -1,8 +1,8 @@
 //! Copying of backups between their [`Location`] and local directories, in which they are created and checked.
 //!
-//! A backup that is encrypted or in an object store is created in a temporary directory and uploaded, its manifest's hash last.
-//! To be read, it is downloaded together with the backups it continues, and then checked like any other. Whatever the store
-//! loses or mixes up is therefore detected.
+//! A backup that is encrypted or in an object store is created in a temporary directory and uploaded, its manifest's
+//! hash last. To be read, it is downloaded together with the backups it continues, and then checked like any other.
+//! Whatever the store loses or mixes up is therefore detected.
 
 use std::fs::{self, File};
 use std::io::{self, Write};

@@ -1,4 +1,5 @@
-//! The state of a restored node that has not been started, as a [`Backend`] that services can read. It refuses every change.
+//! The state of a restored node that has not been started, as a [`Backend`] that services can read. It refuses every
+//! change.
 
 use std::collections::BTreeMap;
 use std::ops::Range;

@@ -41,7 +41,8 @@ impl Groups {
         })
     }
 
-    /// Reads what follows the pseudonym on the line of the entry `index`. Returns its tag; `None` if the line is invalid.
+    /// Reads what follows the pseudonym on the line of the entry `index`. Returns its tag; `None` if the line is
+    /// invalid.
     pub(super) fn add(&mut self, index: u32, rest: &[u8]) -> Option<GroupTag> {
         let (digits, rest) = rest.strip_prefix(b" ")?.split_at_checked(DIGITS)?;
         if !rest.is_empty() {

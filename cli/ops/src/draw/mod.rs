@@ -1,8 +1,8 @@
 //! `usher verify-draw`: repeats the draw of a waiting room from published data, without a connection to the cluster
 //! (docs/internals/draw-algorithm.md).
 //!
-//! It relies on nothing that the cluster says: the Merkle root, the round, the seed and all positions are computed again,
-//! and the beacon's signature is checked with the key in this program.
+//! It relies on nothing that the cluster says: the Merkle root, the round, the seed and all positions are computed
+//! again, and the beacon's signature is checked with the key in this program.
 
 mod file;
 mod groups;

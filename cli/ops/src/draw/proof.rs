@@ -11,8 +11,8 @@ use ledger::queue::merkle::{Hash, leaf, root_of};
 use super::file::parse;
 use super::{Entrant, Flaw, Published};
 
-/// A person's entry that follows from a proof. It says nothing about the others: only [`super::DrawFile`] shows that nobody
-/// is in the roster twice.
+/// A person's entry that follows from a proof. It says nothing about the others: only [`super::DrawFile`] shows that
+/// nobody is in the roster twice.
 #[derive(Debug)]
 pub struct Proven {
     pub event: EventId,

@@ -82,8 +82,8 @@ fn proof(room: &WaitingRoom, index: u64) -> ProofAnswer {
     }
 }
 
-/// A draw with groups. Of every 20 people, one is in the group 1, one in the exempt group 2, and one in a group of their own. The first
-/// three of group 1 are unverified.
+/// A draw with groups. Of every 20 people, one is in the group 1, one in the exempt group 2, and one in a group of
+/// their own. The first three of group 1 are unverified.
 fn drawn_with_groups(people: u64) -> WaitingRoom {
     let mut plan = plan();
     plan.rules.counts_mailboxes = true;
@@ -294,7 +294,8 @@ fn a_persons_proof_is_small_and_every_change_is_found() {
     assert_eq!(flaw(|proof| proof.path[0].clear()), Flaw::Field("path"));
 }
 
-/// Prints the figures of docs/internals/benchmarks.md: `cargo test --profile dist -p ops --lib two_million -- --nocapture`.
+/// Prints the figures of docs/internals/benchmarks.md:
+/// `cargo test --profile dist -p ops --lib two_million -- --nocapture`.
 #[test]
 #[allow(
     clippy::disallowed_methods,

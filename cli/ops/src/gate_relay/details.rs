@@ -15,7 +15,8 @@ pub struct Details {
 }
 
 impl Details {
-    /// The names by which rules of doors can mean the ticket's part of the hall. `section` is the one that the code names.
+    /// The names by which rules of doors can mean the ticket's part of the hall. `section` is the one that the code
+    /// names.
     pub fn parts(&self, section: Option<&str>) -> Vec<String> {
         let known = [&*self.section, &*self.event_section].into_iter();
         let known = known.chain(section).filter(|name| !name.is_empty());

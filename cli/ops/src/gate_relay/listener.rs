@@ -93,7 +93,8 @@ fn acceptor(chain: &[u8], key: &[u8]) -> Result<TlsAcceptor, String> {
     Ok(TlsAcceptor::from(Arc::new(config)))
 }
 
-/// A certificate that the relay signs itself, for these names and addresses: chain and key in PEM. Phones warn about it once.
+/// A certificate that the relay signs itself, for these names and addresses: chain and key in PEM. Phones warn about it
+/// once.
 ///
 /// # Errors
 /// A name is not valid.

@@ -1,8 +1,8 @@
 //! `usher gate-relay`: the doors of a venue without internet (P11).
 //!
-//! Phones reach the relay over the local network. It answers the same routes as a node (`app/api-types/src/routes/gate.rs`), decides for all doors
-//! together, and writes every scan to its disk before it answers. While the cluster can be reached, it delivers the scans and learns
-//! what has happened elsewhere.
+//! Phones reach the relay over the local network. It answers the same routes as a node
+//! (`app/api-types/src/routes/gate.rs`), decides for all doors together, and writes every scan to its disk before it
+//! answers. While the cluster can be reached, it delivers the scans and learns what has happened elsewhere.
 //!
 //! | module | contents |
 //! |---|---|

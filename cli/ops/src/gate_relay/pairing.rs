@@ -1,4 +1,5 @@
-//! Keys of the phones at a relay. A setup code names a door and is signed by the relay, and serves as the phone's key as well.
+//! Keys of the phones at a relay. A setup code names a door and is signed by the relay, and serves as the phone's key
+//! as well.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;

@@ -184,7 +184,8 @@ impl Upstream {
         serde_json::from_value(answer).map_err(|error| Failure::Unreachable(error.to_string()))
     }
 
-    /// Returns the answer as a JSON document: the relay stores it and passes it to phones, including members that it does not know.
+    /// Returns the answer as a JSON document: the relay stores it and passes it to phones, including members that it
+    /// does not know.
     pub async fn call<T, Q>(&self, call: &Call<T, Q>) -> Result<Value, Failure> {
         let header = self.authorization.as_deref().map(|it| ("Authorization", it));
         let request = Request {

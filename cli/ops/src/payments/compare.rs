@@ -1,7 +1,8 @@
-//! Compares each order's balance of the account `provider` with the provider's books (P13), and finds money without an order (P4).
+//! Compares each order's balance of the account `provider` with the provider's books (P13), and finds money without an
+//! order (P4).
 //!
-//! The provider's side is a raw sum: the totals that it states, or all lines of its settlement reports. What Usher has understood of
-//! single disputes and failures can only explain a difference as waiting, and such an order is named too.
+//! The provider's side is a raw sum: the totals that it states, or all lines of its settlement reports. What Usher has
+//! understood of single disputes and failures can only explain a difference as waiting, and such an order is named too.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -178,7 +179,8 @@ fn why_suspended(order: &PostedOrderView) -> Option<&'static str> {
     })
 }
 
-/// Why the provider's balance differs from the postings for the time being; `None` unless open movements account for all of it.
+/// Why the provider's balance differs from the postings for the time being; `None` unless open movements account for
+/// all of it.
 fn explain(order: &PostedOrderView, payments: &[&ProviderPaymentView]) -> Option<&'static str> {
     if payments.iter().any(|it| is_odd(it, &order.currency)) {
         return None;

@@ -1,4 +1,5 @@
-//! The payments of a running cluster beside those of its provider: comparison ([`compare`]) and accounting ([`journal`]).
+//! The payments of a running cluster beside those of its provider: comparison ([`compare`]) and accounting
+//! ([`journal`]).
 
 pub mod compare;
 pub mod journal;
@@ -111,7 +112,8 @@ impl Books {
         orders.filter_map(|it| self.removed_account(it)).collect()
     }
 
-    /// Reads the shards and then the archive. `Err`: the reason why some orders may have been in neither when it was read.
+    /// Reads the shards and then the archive. `Err`: the reason why some orders may have been in neither when it was
+    /// read.
     async fn fetch_ledgers(&mut self, node: &AdminClient, groups: &[u32]) -> Result<Result<(), String>, AdminError> {
         let restored = || Ok(Err("an event was restored from the archive meanwhile".to_owned()));
         (self.orders, self.ledger) = Default::default();

@@ -9,9 +9,9 @@
 //! because a client may have received an answer that depends on them. Entries that no survivor has are lost,
 //! and it cannot be determined what they contained.
 //!
-//! Like a restored cluster, the new one has its own id, so nodes of the old cluster cannot join it, and
-//! continues the origin cluster's keys. Its shop is closed too: seats may have been paid in the lost entries. It begins with one node; others join it. Nothing is deleted: the old
-//! files are kept in a folder of the data directory.
+//! Like a restored cluster, the new one has its own id, so nodes of the old cluster cannot join it, and continues the
+//! origin cluster's keys. Its shop is closed too: seats may have been paid in the lost entries. It begins with one
+//! node; others join it. Nothing is deleted: the old files are kept in a folder of the data directory.
 
 mod record;
 mod rollback;
@@ -103,7 +103,8 @@ pub struct RecoveredGroup {
 /// A recovery that is possible, but not made yet.
 pub struct Recovery {
     pub groups: Vec<RecoveredGroup>,
-    /// Possible inconsistencies that also occur in consistent clusters, violated invariants, and missing files. They need a person's attention.
+    /// Possible inconsistencies that also occur in consistent clusters, violated invariants, and missing files. They
+    /// need a person's attention.
     pub warnings: Vec<String>,
     /// Nodes whose data was found.
     pub survivors: BTreeSet<u64>,
@@ -116,8 +117,8 @@ pub struct Recovery {
     files: Files,
 }
 
-/// Reads the data directory of `config`'s node, the directories `also` of other surviving nodes and the members that still run, and
-/// determines what can be recovered. Writes nothing.
+/// Reads the data directory of `config`'s node, the directories `also` of other surviving nodes and the members that
+/// still run, and determines what can be recovered. Writes nothing.
 pub async fn inspect(config: Config, also: &[PathBuf]) -> Result<Recovery, RecoverError> {
     inspect_truncated(config, also, &|_, data| data).await
 }

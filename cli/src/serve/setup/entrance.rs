@@ -1,7 +1,7 @@
 //! Access to the setup over HTTP: the page of the link, and the guard of the steps.
 //!
-//! Opening the link only gives the browser a cookie, and the button on its page binds the link to that cookie. So a messenger's
-//! preview does not use the link up, and a button that is pressed twice binds the same browser twice.
+//! Opening the link only gives the browser a cookie, and the button on its page binds the link to that cookie. So a
+//! messenger's preview does not use the link up, and a button that is pressed twice binds the same browser twice.
 
 use std::sync::Arc;
 
@@ -110,8 +110,8 @@ pub async fn guard(State(setup): State<Arc<Setup>>, request: Request, next: Next
     access(&setup)?.of_browser(COOKIES.read(&parts.headers, COOKIE))?;
     let form = read_form(&setup, &parts.headers, body, STEP_BYTES_MAX).await?;
     parts.extensions.insert(form);
-    // A browser abandons its request when the button is pressed again. The task still stores what the request has caused
-    // elsewhere, such as the secret of a new webhook.
+    // A browser abandons its request when the button is pressed again. The task still stores what the request has
+    // caused elsewhere, such as the secret of a new webhook.
     let task = tokio::spawn(async move {
         let _turn = setup.turn.lock().await;
         match setup.opened.get() {

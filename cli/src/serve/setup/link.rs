@@ -1,8 +1,8 @@
 //! The setup link, and the browser to which it is bound.
 //!
-//! Only hashes of the link's token and of the browser's cookie are stored. The link and the binding have a file each, because
-//! `usher setup-link` writes the first from another process: a binding that is written at the same time cannot bring a replaced
-//! link back.
+//! Only hashes of the link's token and of the browser's cookie are stored. The link and the binding have a file each,
+//! because `usher setup-link` writes the first from another process: a binding that is written at the same time cannot
+//! bring a replaced link back.
 
 use std::io::ErrorKind;
 
@@ -78,7 +78,8 @@ fn random_secret() -> String {
 
 /// The cookie for a browser that opens a link which is not bound yet.
 ///
-/// The part before the dot stays, and identifies the browser. The rest is new, so that a copy of the former cookie gives no access.
+/// The part before the dot stays, and identifies the browser. The rest is new, so that a copy of the former cookie
+/// gives no access.
 pub fn new_cookie(former: Option<&str>) -> String {
     let browser = former.and_then(browser_of);
     let browser = browser.map_or_else(random_secret, str::to_owned);

@@ -1,6 +1,7 @@
 //! The test of the mail server: an email with a code, and the page that asks for it.
 //!
-//! Admins sign in by email, so a mistyped address or an email that never arrives would lock the operator out of the new shop.
+//! Admins sign in by email, so a mistyped address or an email that never arrives would lock the operator out of the new
+//! shop.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,7 +1,7 @@
 //! The setup of `usher serve`: the pages that ask for a new shop's settings, test them, and open the shop.
 //!
-//! [`link`] decides which browser has access, and `entrance` enforces it. Each step stores its answers once they have passed their
-//! check, so a restart or a new link loses none. The pages need no scripts.
+//! [`link`] decides which browser has access, and `entrance` enforces it. Each step stores its answers once they have
+//! passed their check, so a restart or a new link loses none. The pages need no scripts.
 
 mod entrance;
 mod form;

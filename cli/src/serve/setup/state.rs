@@ -30,8 +30,8 @@ impl Setup {
         }
     }
 
-    /// The settings that the answers would give, if the form has no error. Otherwise, and if a node would refuse them, the form
-    /// says why.
+    /// The settings that the answers would give, if the form has no error. Otherwise, and if a node would refuse them,
+    /// the form says why.
     pub fn settings(&self, answers: &Answers, form: &mut Form) -> Option<Config> {
         if form.is_refused() {
             return None;

@@ -1,7 +1,7 @@
 //! The trial's bar, which is inserted into the pages of the shop and of the back office.
 //!
-//! Only pages with the shop's header get it. That leaves out previews of emails, the widget for other websites, and `/gate`,
-//! which browsers store beyond the end of the trial.
+//! Only pages with the shop's header get it. That leaves out previews of emails, the widget for other websites, and
+//! `/gate`, which browsers store beyond the end of the trial.
 
 use axum::body::to_bytes;
 use axum::extract::Request;
@@ -43,7 +43,8 @@ pub fn insert(html: &str, marker: &str, head: &str, body: &str) -> Option<String
     ))
 }
 
-/// Replaces the body of an HTML response, unless `change` returns `None`. Other responses, which can be streams, are not read.
+/// Replaces the body of an HTML response, unless `change` returns `None`. Other responses, which can be streams, are
+/// not read.
 pub async fn rewrite(response: Response, change: impl FnOnce(&str) -> Option<String>) -> Response {
     let content_type = response.headers().get(header::CONTENT_TYPE);
     if !content_type.is_some_and(|value| value.as_bytes().starts_with(b"text/html")) {

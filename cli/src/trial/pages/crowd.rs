@@ -1,7 +1,7 @@
 //! A simulated crowd in the waiting room of a new concert.
 //!
-//! The fans join through the API and send nothing afterwards, so they take no tickets. They join after the opening, where the
-//! order of arrival decides: a draw would need the public beacon, and could put the visitor first.
+//! The fans join through the API and send nothing afterwards, so they take no tickets. They join after the opening,
+//! where the order of arrival decides: a draw would need the public beacon, and could put the visitor first.
 
 use std::ops::Range;
 use std::sync::{Mutex, PoisonError};
@@ -23,8 +23,8 @@ pub const FANS: usize = 700;
 /// Joins that are sent together share a log entry.
 const JOINS_AT_ONCE: usize = 100;
 
-/// The waiting room shows the number of people ahead only while the estimated wait is two minutes or more. Admission therefore
-/// begins slowly, and the organizer raises its rate after [`SLOW_FOR`].
+/// The waiting room shows the number of people ahead only while the estimated wait is two minutes or more. Admission
+/// therefore begins slowly, and the organizer raises its rate after [`SLOW_FOR`].
 const SLOW_PER_MINUTE: u32 = 140;
 const SLOW_FOR: Duration = Duration::from_secs(35);
 const FAST_PER_MINUTE: u32 = 1_500;

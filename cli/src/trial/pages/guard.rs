@@ -1,7 +1,7 @@
 //! Checks of the trial's requests.
 //!
-//! Every request that reaches the trial can sign in as its organizer. The listener is on loopback, but other websites could use
-//! the visitor's browser: by sending a form, or by pointing their own name at this machine (DNS rebinding).
+//! Every request that reaches the trial can sign in as its organizer. The listener is on loopback, but other websites
+//! could use the visitor's browser: by sending a form, or by pointing their own name at this machine (DNS rebinding).
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -46,8 +46,8 @@ pub async fn require_same_origin(request: Request, next: Next) -> Response {
     (StatusCode::FORBIDDEN, reason).into_response()
 }
 
-/// Adds the samples to the request's extensions. Until they are complete the node's clock is in the past, so browsers are sent to
-/// the welcome page, which shows the progress.
+/// Adds the samples to the request's extensions. Until they are complete the node's clock is in the past, so browsers
+/// are sent to the welcome page, which shows the progress.
 pub async fn require_samples(State(trial): State<Arc<Trial>>, mut request: Request, next: Next) -> Response {
     let path = request.uri().path();
     if ALWAYS_SERVED.iter().any(|start| path.starts_with(start)) {

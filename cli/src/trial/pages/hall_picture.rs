@@ -1,4 +1,5 @@
-//! The welcome page's picture of the theatre, with the way to one seat. It is an illustration, and does not show the seats' states.
+//! The welcome page's picture of the theatre, with the way to one seat. It is an illustration, and does not show the
+//! seats' states.
 
 use std::sync::LazyLock;
 
@@ -59,7 +60,8 @@ fn named_chair(hall: &Hall) -> Option<(&Section, &Chair)> {
     chairs.min_by_key(|(section, _)| section.category)
 }
 
-/// The dots of the chairs that are drawn as sold, or of the others. Pairs of neighbours are sold, without a visible pattern.
+/// The dots of the chairs that are drawn as sold, or of the others. Pairs of neighbours are sold, without a visible
+/// pattern.
 fn chairs(section: &Section, is_sold: bool) -> String {
     let chairs = section.chairs().filter(|(row, chair)| {
         let pair = u32::from(*row) * 31 + u32::from(chair.column / 2);

@@ -1,4 +1,5 @@
-//! The pages that only `usher try` has: a welcome page with things to try, and a bar on the node's own pages that leads back to it.
+//! The pages that only `usher try` has: a welcome page with things to try, and a bar on the node's own pages that leads
+//! back to it.
 //!
 //! They wrap the node's router, so no other command can serve a sign-in without credentials.
 
@@ -65,7 +66,8 @@ async fn join_queue(
 ) -> Result<Response, Failure> {
     let visitor = sessions::visitor(&trial, &headers).await?;
     let event = crowds.surround(&trial.api, &visitor.token).await?;
-    // The browser repeats its POST at the waiting room's own form, which finds the visitor's position and stores the queue token.
+    // The browser repeats its POST at the waiting room's own form, which finds the visitor's position and stores the
+    // queue token.
     let mut response = redirect(&format!("/e/{event}/queue"));
     *response.status_mut() = StatusCode::TEMPORARY_REDIRECT;
     Ok(visitor.begin(response))

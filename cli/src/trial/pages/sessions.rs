@@ -1,6 +1,7 @@
 //! Sign-ins without credentials.
 //!
-//! The shop and the back office have separate cookies, so a browser is the visitor in one and the organizer in the other.
+//! The shop and the back office have separate cookies, so a browser is the visitor in one and the organizer in the
+//! other.
 
 use api_types::accounts::{RenewalRequest, StartedSession};
 use api_types::client::calls;

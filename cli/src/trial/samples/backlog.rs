@@ -7,7 +7,8 @@ use sale::mails::OrderMails;
 
 use crate::trial::api::{Error, Patience};
 
-/// Waits until all payments are captured and all messages between shards are delivered. A step of the clock would make them overdue.
+/// Waits until all payments are captured and all messages between shards are delivered. A step of the clock would make
+/// them overdue.
 pub async fn settle(context: &Context) -> Result<(), Error> {
     let patience = Patience::new("payments and messages between shards");
     let is_busy =

@@ -1,7 +1,7 @@
 //! The samples of a trial: an invented house, its events, and a month of their sales.
 //!
-//! Everything goes through the node's ordinary commands. The orders come in waves, and the clock steps from one wave to the next
-//! while nothing is in progress.
+//! Everything goes through the node's ordinary commands. The orders come in waves, and the clock steps from one wave to
+//! the next while nothing is in progress.
 
 mod backlog;
 mod events;
@@ -69,8 +69,8 @@ pub async fn create(trial: &Trial, clock: &TrialClock) -> Result<Samples, Error>
     Ok(samples)
 }
 
-/// A ticket for [`Samples::door_event`] that has not been scanned. Each call returns another one, because a scanner decides by
-/// itself, and may not have reported the previous one yet.
+/// A ticket for [`Samples::door_event`] that has not been scanned. Each call returns another one, because a scanner
+/// decides by itself, and may not have reported the previous one yet.
 pub async fn unused_ticket(api: &Api, samples: &Samples) -> Result<TicketView, Error> {
     static CALLS: AtomicUsize = AtomicUsize::new(0);
     let token = organizer_token(api).await?;

@@ -1,6 +1,7 @@
 //! The benchmarks of `usher bench`. Each module has the options of a command, its measurement, and its output.
 //!
-//! `harness` has what they share, and `load` is the load generator. To add a benchmark, write `Options` and `run`, and add both here.
+//! `harness` has what they share, and `load` is the load generator. To add a benchmark, write `Options` and `run`, and
+//! add both here.
 //!
 //! Clients repeat a request whose outcome is unknown for up to a minute, with the same `Idempotency-Key`, and log a
 //! warning. Its latency includes the repetitions. A benchmark ends with an error when a group of its cluster applies
@@ -65,7 +66,8 @@ pub enum Command {
     /// Measures the cost of each node, shard, seat, buyer and reservation in clusters of different sizes, for
     /// docs/internals/resource-costs.md.
     Scaling(scaling::Options),
-    /// Measures how shard nodes and fronts share the work, and calculates the cluster for 200,000 seat operations a second.
+    /// Measures how shard nodes and fronts share the work, and calculates the cluster for 200,000 seat operations a
+    /// second.
     ScaleOut(scale_out::Options),
     /// Measures one event on up to 16 shards: commands per order, the work of shard nodes, and a rush for a promo code.
     Stadium(stadium::Options),

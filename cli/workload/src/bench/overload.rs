@@ -1,7 +1,7 @@
 //! `usher bench overload`: purchases while many more clients send requests than a cluster can answer.
 //!
-//! The clients of the storm send the next request as soon as the last one was answered, whatever `Retry-After` says. One
-//! tenth of them is enough to use all processors. Beside them, some buyers reserve and pay at a constant rate.
+//! The clients of the storm send the next request as soon as the last one was answered, whatever `Retry-After` says.
+//! One tenth of them is enough to use all processors. Beside them, some buyers reserve and pay at a constant rate.
 
 use std::fmt;
 use std::net::SocketAddr;
@@ -61,7 +61,8 @@ pub async fn run(options: Options, dir: &Path) -> Result<(), Error> {
     Ok(())
 }
 
-/// Measures without a storm, with one that saturates the cluster, with ten times as many clients, and again without one.
+/// Measures without a storm, with one that saturates the cluster, with ten times as many clients, and again without
+/// one.
 async fn measure(nodes: &[SocketAddr], time: Duration) -> Result<Vec<Phase>, Error> {
     let mut buyers = Vec::new();
     for _ in 0..BUYERS {

@@ -30,14 +30,17 @@ pub struct Rush {
     /// Instead: sell an event in a temporary cluster, with this percentage of attackers and without any, and compare.
     #[arg(long, conflicts_with_all = ["target", "workload"], value_name = "PERCENT", value_parser = clap::value_parser!(u8).range(1..=90))]
     attackers: Option<u8>,
-    /// Instead: sell events in a temporary cluster to a reseller with this number of accounts, and say what the rules leave of the profit.
+    /// Instead: sell events in a temporary cluster to a reseller with this number of accounts, and say what the rules
+    /// leave of the profit.
     #[arg(long, conflicts_with_all = ["target", "workload", "attackers"], value_name = "ACCOUNTS", value_parser = clap::value_parser!(u16).range(5..=200))]
     scalper: Option<u16>,
-    /// Instead: sell an event with verification at the turn, at which bots join with this number of addresses, and say what they gain.
+    /// Instead: sell an event with verification at the turn, at which bots join with this number of addresses, and say
+    /// what they gain.
     #[arg(long, conflicts_with_all = ["target", "workload", "attackers", "scalper"], value_name = "COUNT", value_parser = clap::value_parser!(u16).range(1..=5_000))]
     bot_addresses: Option<u16>,
-    /// Instead: draw the queues of events in a temporary cluster, at which a reseller has 200 email addresses of this kind, and print the
-    /// share of each group of buyers. Fails if the reseller gets too much, or if honest buyers are harmed.
+    /// Instead: draw the queues of events in a temporary cluster, at which a reseller has 200 email addresses of this
+    /// kind, and print the share of each group of buyers. Fails if the reseller gets too much, or if honest buyers are
+    /// harmed.
     #[arg(long, conflicts_with_all = ["target", "workload", "attackers", "scalper", "bot_addresses"], value_enum, value_name = "KIND")]
     ring: Option<Ring>,
     /// Number of draws over which `--ring` averages. With few draws, chance can exceed the bounds. Default: 20.

@@ -15,8 +15,8 @@ const LOBBY_MIN: Duration = Duration::from_secs(2);
 /// Two cores are a little faster than this.
 const LOBBY_PER_PERSON: Duration = Duration::from_micros(100);
 
-/// All people join a waiting room and read their position. The first 35,000 then reserve two of 70,000 seats each, and pay. The
-/// sign-ins are not measured, and take most of the time.
+/// All people join a waiting room and read their position. The first 35,000 then reserve two of 70,000 seats each, and
+/// pay. The sign-ins are not measured, and take most of the time.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Options {
     /// Number of signed-in people. Their tokens expire after 15 minutes, which limits it on a slow machine.

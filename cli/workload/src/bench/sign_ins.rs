@@ -1,7 +1,8 @@
 //! `usher bench sign-ins`: log, memory and pauses of the system group while many people sign in.
 //!
-//! The node runs in this process, and people call its services without HTTP: each requests a code, gets it from the node's mail
-//! worker, and starts a session. Another client proposes empty commands meanwhile, and its longest wait bounds every pause.
+//! The node runs in this process, and people call its services without HTTP: each requests a code, gets it from the
+//! node's mail worker, and starts a session. Another client proposes empty commands meanwhile, and its longest wait
+//! bounds every pause.
 //!
 //! 256 people sign in at a time. Memory includes up to 64 MiB of log, so it is meaningful only for large numbers. On a
 //! disk, commands also wait for the log's syncs. A disk that is mounted with `discard` can delay a sync by tenths of a

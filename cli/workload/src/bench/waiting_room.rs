@@ -33,8 +33,8 @@ pub struct Reads {
     json: bool,
 }
 
-/// Each buyer has solved a challenge before the measurement. The second row, `repeated` in JSON, is a repetition by the same
-/// people.
+/// Each buyer has solved a challenge before the measurement. The second row, `repeated` in JSON, is a repetition by the
+/// same people.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Join {
     /// Number of buyers who join.

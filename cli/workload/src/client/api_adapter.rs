@@ -5,7 +5,8 @@ use bytes::Bytes;
 use http_client::Request;
 use hyper::StatusCode;
 
-/// The request of a call. `headers` are sent instead of the call's own, so that a client can render them once for many requests.
+/// The request of a call. `headers` are sent instead of the call's own, so that a client can render them once for many
+/// requests.
 pub fn request<'a, T, Q>(call: &'a Call<T, Q>, headers: &'a str) -> Request<'a> {
     Request {
         method: call.method().as_str(),

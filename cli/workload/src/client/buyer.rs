@@ -109,7 +109,8 @@ impl Buyer {
         Ok(Self::new(nodes[0], bearer(&token), event))
     }
 
-    /// Sends a request with its own header lines only. A [repeating](Self::repeating) buyer adds an `Idempotency-Key` if it needs one.
+    /// Sends a request with its own header lines only. A [repeating](Self::repeating) buyer adds an `Idempotency-Key`
+    /// if it needs one.
     pub async fn send(&mut self, request: &Request<'_>) -> Answer {
         if !self.is_repeating {
             return Answer::new(self.connection.call(request, REQUEST_TIMEOUT).await);

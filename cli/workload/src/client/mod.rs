@@ -1,6 +1,6 @@
-//! Client side of the HTTP API: [`Buyer`] is a person, [`ClusterClient`] sends requests to the nodes of a cluster, [`requests`] has
-//! common request bodies, [`open_event`] creates an event as an organizer does, [`Repeat`] resolves unknown outcomes,
-//! and [`tickets`] verifies tickets offline.
+//! Client side of the HTTP API: [`Buyer`] is a person, [`ClusterClient`] sends requests to the nodes of a cluster,
+//! [`requests`] has common request bodies, [`open_event`] creates an event as an organizer does, [`Repeat`] resolves
+//! unknown outcomes, and [`tickets`] verifies tickets offline.
 
 pub mod api_adapter;
 mod buyer;

@@ -20,8 +20,8 @@ pub enum Repeat {
 }
 
 impl Repeat {
-    /// Sends the same bytes until the answer is final or the time is over, and passes the last result to `read`. A request that is not
-    /// idempotent by itself needs an `Idempotency-Key`.
+    /// Sends the same bytes until the answer is final or the time is over, and passes the last result to `read`. A
+    /// request that is not idempotent by itself needs an `Idempotency-Key`.
     pub async fn call<T>(
         self,
         connection: &mut Connection,

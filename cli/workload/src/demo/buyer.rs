@@ -1,8 +1,8 @@
 //! A simulated buyer: obtains a token, joins the waiting room, waits for admission and reserves seats. The
 //! rest of the order is in [`super::payment`].
 //!
-//! Each visit of a waiting room uses another identity, because of the limit per buyer (P7). The same people return in each phase of a
-//! tour, and order for up to three nights without regard to the limit.
+//! Each visit of a waiting room uses another identity, because of the limit per buyer (P7). The same people return in
+//! each phase of a tour, and order for up to three nights without regard to the limit.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,5 +1,5 @@
-//! The simulated buyers' record of a sale: every granted order, its last known outcome, and the broken promises that buyers detected
-//! themselves. The verification after the sale compares it with the cluster and the payment provider.
+//! The simulated buyers' record of a sale: every granted order, its last known outcome, and the broken promises that
+//! buyers detected themselves. The verification after the sale compares it with the cluster and the payment provider.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::time::{Duration, Instant};

@@ -1,7 +1,7 @@
 //! `usher demo --festival`: three days whose capacities day tickets and passes share, in price tiers and with extras.
 //!
-//! The audit (P1) compares the buyers' requests and paid orders with the capacities that the demo has asked for. It does not use the
-//! cluster's pools.
+//! The audit (P1) compares the buyers' requests and paid orders with the capacities that the demo has asked for. It
+//! does not use the cluster's pools.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -178,7 +178,8 @@ impl Festival {
         add(&mut self.requested(), wanted);
     }
 
-    /// Withdraws a request that was refused for lack of places. That breaks P1 if they fit beside those of all other requests.
+    /// Withdraws a request that was refused for lack of places. That breaks P1 if they fit beside those of all other
+    /// requests.
     pub fn add_refusal(&self, wanted: &[(String, u64)], code: &str, findings: &mut VerificationReport) {
         if code != Code::NOT_ENOUGH_SEATS.error {
             return;
@@ -201,7 +202,8 @@ impl Festival {
         }
     }
 
-    /// Nothing is oversold, and a festival that is sold out has sold every place of every day. `counts`: those of the event's page.
+    /// Nothing is oversold, and a festival that is sold out has sold every place of every day. `counts`: those of the
+    /// event's page.
     pub fn audit(
         &self,
         orders: &[ClientOrder],

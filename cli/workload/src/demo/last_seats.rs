@@ -1,5 +1,5 @@
-//! Measurement of the end of a sale: the idle time of available seats while buyers wait, and the time to sell the last 5 % of the
-//! seats.
+//! Measurement of the end of a sale: the idle time of available seats while buyers wait, and the time to sell the last
+//! 5 % of the seats.
 
 use std::time::{Duration, Instant};
 

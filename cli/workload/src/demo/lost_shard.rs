@@ -1,5 +1,5 @@
-//! Destroys the voters of a shard during a sale, and repairs the shard as an operator does. A second event in another shard sells
-//! throughout.
+//! Destroys the voters of a shard during a sale, and repairs the shard as an operator does. A second event in another
+//! shard sells throughout.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -204,7 +204,8 @@ async fn repair(cluster: &Cluster, loss: &Loss) -> Result<Vec<String>, Error> {
     Err(Error::Repair("it has not ended".to_owned()))
 }
 
-/// Takes the orders that no longer exist out of the clients' record, and returns their number. A paid one has to be listed.
+/// Takes the orders that no longer exist out of the clients' record, and returns their number. A paid one has to be
+/// listed.
 async fn forget_lost_orders(sale: &Sale, exposed: BTreeSet<usize>, findings: &[String]) -> usize {
     let mut lost = 0;
     for entry in exposed {

@@ -1,10 +1,11 @@
 //! `usher demo`: sells out a stadium on a real cluster, and verifies afterwards that every promise held.
 //!
-//! It can also sell a [tour] or a [festival]. Simulated [buyers](buyer) send requests over HTTP and keep a [record](client_record) of what they were
-//! promised. Meanwhile nodes may be [killed](node_kills), the cluster [scaled](scale), its program
-//! [upgraded](upgrade), its [roles] changed, or a shard [halted](planted_panic) or [lost](lost_shard), or a payment provider [stopped](outage). In the end the record is [compared](verify) with every replica and with the payment
-//! provider's ledger. Only the public and the admin API are used, so the result does not depend on the
-//! cluster's internals.
+//! It can also sell a [tour] or a [festival]. Simulated [buyers](buyer) send requests over HTTP and keep a
+//! [record](client_record) of what they were promised. Meanwhile nodes may be [killed](node_kills), the cluster
+//! [scaled](scale), its program [upgraded](upgrade), its [roles] changed, or a shard [halted](planted_panic) or
+//! [lost](lost_shard), or a payment provider [stopped](outage). In the end the record is [compared](verify) with every
+//! replica and with the payment provider's ledger. Only the public and the admin API are used, so the result does not
+//! depend on the cluster's internals.
 
 mod buyer;
 mod client_record;

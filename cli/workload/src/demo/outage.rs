@@ -1,4 +1,5 @@
-//! An outage of the first payment provider, during which the second account takes over (ADR 0138), and the audit of both accounts.
+//! An outage of the first payment provider, during which the second account takes over (ADR 0138), and the audit of
+//! both accounts.
 
 use std::time::Duration;
 

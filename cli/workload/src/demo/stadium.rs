@@ -12,8 +12,8 @@ use crate::client::{now_ms, requests};
 /// High enough that the cluster, and not the waiting room, limits the rate of the sale.
 pub(super) const ADMIT_PER_MINUTE: u32 = 300_000;
 const SEATS_PER_ORDER_MAX: u16 = 4;
-/// Seats of cancelled orders return within this time. With the default of 20 s, the last seats would take as long as all others,
-/// because some of the returned ones are cancelled again.
+/// Seats of cancelled orders return within this time. With the default of 20 s, the last seats would take as long as
+/// all others, because some of the returned ones are cancelled again.
 const RELEASE_WINDOW_S: u16 = 1;
 /// Time between the creation of the event and its opening, without the time for the buyers to join.
 const LOBBY_MS: i64 = 2_000;

@@ -31,7 +31,8 @@ impl Steps {
         *self.0.borrow()
     }
 
-    /// Returns after the next step, at the end of the upgrade, or after `limit`. Returns at once if nothing is upgraded.
+    /// Returns after the next step, at the end of the upgrade, or after `limit`. Returns at once if nothing is
+    /// upgraded.
     pub async fn wait_for_next(&self, limit: Duration) {
         let mut changes = self.0.subscribe();
         if changes.borrow_and_update().is_some() {

@@ -1,7 +1,7 @@
 //! `usher demo --tour`: three nights that are sold in a ballot, a presale with single codes, and a general sale.
 //!
-//! The phases are planned for the coming hours. The organizer brings each one forward as soon as the one before has nothing left to
-//! do, so the demo works at any size and speed.
+//! The phases are planned for the coming hours. The organizer brings each one forward as soon as the one before has
+//! nothing left to do, so the demo works at any size and speed.
 
 use std::net::SocketAddr;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -105,8 +105,8 @@ impl Tour {
         Ok((tour, first))
     }
 
-    /// The code for a buyer's visit of a phase, if it needs one. `None` if the buyer cannot come again. A reseller's code has been
-    /// given to another buyer too.
+    /// The code for a buyer's visit of a phase, if it needs one. `None` if the buyer cannot come again. A reseller's
+    /// code has been given to another buyer too.
     pub fn code_for(&self, phase: usize, visit: u64, is_resold: bool) -> Option<Option<String>> {
         match phase {
             BALLOT => (visit == 0).then_some(None),

@@ -1,5 +1,5 @@
-//! A rolling upgrade during a sale: every node is restarted with this release, then with the old one, and with this one again,
-//! before the cluster's version is raised. Some buyers hold their seats during a restart and pay after it.
+//! A rolling upgrade during a sale: every node is restarted with this release, then with the old one, and with this one
+//! again, before the cluster's version is raised. Some buyers hold their seats during a restart and pay after it.
 //!
 //! If this release supports a newer version than the old one, the upgrade also verifies what must be refused:
 //! raising the version while a node runs the old release, and starting the old release afterwards.
@@ -112,7 +112,8 @@ impl Upgrade<'_> {
         Ok(())
     }
 
-    /// Restarts one node after the other. Between the restarts, a node that runs the new release is asked to raise the version.
+    /// Restarts one node after the other. Between the restarts, a node that runs the new release is asked to raise the
+    /// version.
     async fn restart_all(&mut self, release: Release) -> Result<(), Error> {
         let last = self.cluster.nodes.len() - 1;
         for index in 0..=last {

@@ -190,8 +190,8 @@ pub(super) fn write<'a>(cluster: &Cluster, node: &Node, peers: impl Iterator<Ite
     })
 }
 
-/// The admin addresses in the nodes' files in `dir`, and in `dir/cluster` for benchmarks that start one cluster after the other. A file
-/// that is being written or deleted is left out.
+/// The admin addresses in the nodes' files in `dir`, and in `dir/cluster` for benchmarks that start one cluster after
+/// the other. A file that is being written or deleted is left out.
 pub(super) fn admin_addresses(dir: &Path) -> Vec<SocketAddr> {
     let admin = |file: PathBuf| {
         let settings: toml::Table = server::config::read_toml(&file).ok()?;

@@ -132,8 +132,8 @@ impl Cluster {
         Self::start_program(plan, this_program()?).await
     }
 
-    /// Starts the single node that an earlier process has left in the plan's directory, with its data and payments. The node keeps
-    /// its peer and admin ports if they are free.
+    /// Starts the single node that an earlier process has left in the plan's directory, with its data and payments. The
+    /// node keeps its peer and admin ports if they are free.
     pub fn resume<'a>(plan: &'a Plan) -> BoxFuture<'a, Result<Self, Error>> {
         Box::pin(async move {
             let stored = config_files::Stored::read(plan)?;
@@ -339,7 +339,8 @@ impl Cluster {
         self.members().map(|node| node.admin).collect()
     }
 
-    /// The addresses to which a load balancer sends requests: those of the fronts, or without fronts those of the core nodes.
+    /// The addresses to which a load balancer sends requests: those of the fronts, or without fronts those of the core
+    /// nodes.
     pub fn http_addresses(&self) -> Vec<SocketAddr> {
         let role = match self.with_role(Role::Front).next() {
             Some(_) => Role::Front,

@@ -1,4 +1,5 @@
-//! Monitor of the running nodes and the number of Raft groups that each leads, for the progress display and for fault injection.
+//! Monitor of the running nodes and the number of Raft groups that each leads, for the progress display and for fault
+//! injection.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;

@@ -11,8 +11,8 @@ use crate::random::Rng;
 
 pub const PORTS: Range<u16> = 21_000..31_000;
 
-/// A TCP port is reserved by binding the UDP port with the same number until this process ends. No other local cluster, in this
-/// process or in another, then takes the port of a node that is not listening yet or is being restarted.
+/// A TCP port is reserved by binding the UDP port with the same number until this process ends. No other local cluster,
+/// in this process or in another, then takes the port of a node that is not listening yet or is being restarted.
 static RESERVED: Mutex<Vec<UdpSocket>> = Mutex::new(Vec::new());
 
 /// Assigns a loopback address with a free port; `None` after a thousand attempts.

@@ -1,7 +1,7 @@
 //! Detection of a local cluster that has stalled, for benchmarks.
 //!
-//! The nodes are found by their settings files, so one watch covers all clusters that a benchmark starts in its directory. A node that
-//! refuses connections was stopped on purpose, or fails the benchmark's own requests.
+//! The nodes are found by their settings files, so one watch covers all clusters that a benchmark starts in its
+//! directory. A node that refuses connections was stopped on purpose, or fails the benchmark's own requests.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;

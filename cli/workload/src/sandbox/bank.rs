@@ -19,7 +19,8 @@ const BUYER_MS_MAX: u32 = 2_000;
 const REFUSING_PERCENT: u8 = 10;
 const ABSENT_PERCENT: u8 = 5;
 
-/// `GET /bank/{id}` asks the buyer, and `POST` with `answer=confirm` or `answer=refuse` decides. Both lead back to the shop.
+/// `GET /bank/{id}` asks the buyer, and `POST` with `answer=confirm` or `answer=refuse` decides. Both lead back to the
+/// shop.
 pub(super) fn answer(shared: &Shared, method: &Method, id: &str, body: &[u8]) -> Response<Full<Bytes>> {
     let payment = lock(&shared.payments).payment(id).cloned();
     let Some(payment) = payment else {

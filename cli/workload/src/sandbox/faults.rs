@@ -16,7 +16,8 @@ pub struct Faults {
     pub error_percent: u8,
     /// Authorizations that are declined.
     pub decline_percent: u8,
-    /// Authorizations that a simulated buyer has to confirm. Most do so within two seconds, some refuse, some never answer.
+    /// Authorizations that a simulated buyer has to confirm. Most do so within two seconds, some refuse, some never
+    /// answer.
     pub challenge_percent: u8,
     /// Authorizations about which the provider decides later.
     pub accepted_percent: u8,

@@ -92,7 +92,8 @@ impl Provider {
         Self::bind_with_clock(options, Arc::new(now_ms)).await
     }
 
-    /// Like [`Self::bind`], for nodes whose clock is not that of this machine. They refuse webhooks that are signed at another time.
+    /// Like [`Self::bind`], for nodes whose clock is not that of this machine. They refuse webhooks that are signed at
+    /// another time.
     pub async fn bind_with_clock(options: Options, now: Now) -> Result<Self, Error> {
         let (journal, payments) = match &options.ledger {
             Some(path) => {

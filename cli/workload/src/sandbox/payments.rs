@@ -1,4 +1,5 @@
-//! The sandbox's payments, and the answers stored by idempotency key. The rules of a payment are in [`payments::model`].
+//! The sandbox's payments, and the answers stored by idempotency key. The rules of a payment are in
+//! [`payments::model`].
 //!
 //! A buyer confirms a payment that awaits them on the page `/bank/{id}`; the provider decides about the others itself.
 //! A call first *begins* its key, so that concurrent calls with the same key are rejected, and then *settles*

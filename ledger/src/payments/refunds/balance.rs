@@ -20,12 +20,14 @@ impl Ledger {
         }
     }
 
-    /// Afterwards, the order's parts account for exactly its live refunds, and no claim is open that a refund or a dispute could cover.
+    /// Afterwards, the order's parts account for exactly its live refunds, and no claim is open that a refund or a
+    /// dispute could cover.
     ///
-    /// Example: Usher's refund of 50 for one of three tickets is made again in the dashboard, which leaves only 50 for the other two. When
-    /// the first refund fails, the second pays its claim, and the two tickets have their 100 again.
+    /// Example: Usher's refund of 50 for one of three tickets is made again in the dashboard, which leaves only 50 for
+    /// the other two. When the first refund fails, the second pays its claim, and the two tickets have their 100 again.
     ///
-    /// If the order has no number for a further part, the rest stays an [excess](Self::excess_refunds), which holds its outflows.
+    /// If the order has no number for a further part, the rest stays an [excess](Self::excess_refunds), which holds its
+    /// outflows.
     pub(crate) fn balance_refunds(&mut self, id: OrderId, carried: &[CarriedMoney], voiding: Voiding) {
         let (Ok(()) | Err(_)) = self.try_to_balance(id, carried, voiding);
         if self.is_disputed(id) {
@@ -61,8 +63,8 @@ impl Ledger {
         }
     }
 
-    /// Removes the unknown refunds whose claims have been paid, or have gone on to their next try. If another refund or a dispute has
-    /// covered the claim, the call may still have been carried out, so it stays.
+    /// Removes the unknown refunds whose claims have been paid, or have gone on to their next try. If another refund or
+    /// a dispute has covered the claim, the call may still have been carried out, so it stays.
     fn forget_answered_calls(&mut self, order: OrderId) {
         let Some(mut refunds) = self.refunds.get(&order).cloned() else {
             return;

@@ -29,8 +29,8 @@ impl Ledger {
         }
     }
 
-    /// Makes the claim of a refund again if the ledger lacks it. It becomes a debt, so nothing is sent for it: a live refund covers it, and
-    /// after a failed one, staff may have paid it in another way.
+    /// Makes the claim of a refund again if the ledger lacks it. It becomes a debt, so nothing is sent for it: a live
+    /// refund covers it, and after a failed one, staff may have paid it in another way.
     pub(super) fn recover_claim(&mut self, id: OrderId, refund: &ReportedRefund) -> Result<(), Rejection> {
         let (Some(claim), Some(request)) = (refund.claim, refund.request) else {
             return Ok(());
@@ -99,8 +99,9 @@ impl Ledger {
         }
     }
 
-    /// Turns the claims that are being sent into debts after a restore or a repair. In the lost entries, the provider may have refused
-    /// them, and staff may have paid them in another way. The reconciliation finds those that were made.
+    /// Turns the claims that are being sent into debts after a restore or a repair. In the lost entries, the provider
+    /// may have refused them, and staff may have paid them in another way. The reconciliation finds those that were
+    /// made.
     pub(crate) fn abandon_unanswered_claims(&mut self, now: Timestamp) {
         for key in Vec::from_iter(self.payments.unfinished()) {
             let is_claim = |order: &Order| {

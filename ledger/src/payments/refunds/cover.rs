@@ -8,7 +8,8 @@
 //! 4. credit that the buyer has spent, and claims that were paid out or otherwise, which are losses;
 //! 5. fees.
 //!
-//! Losses come after the tickets, so that the buyer gets nothing more for them. The tickets become void only after step 4.
+//! Losses come after the tickets, so that the buyer gets nothing more for them. The tickets become void only after
+//! step 4.
 
 use probes::planted;
 
@@ -71,7 +72,8 @@ fn divide(amount: Money, own: Steps, shares: &[Share]) -> Division {
     let sum = |of: fn(&Share) -> Money| shares.iter().map(of).sum::<Money>();
     let tickets = own.tickets + sum(|it| it.held);
     let others = own.credit + own.spent_credit + own.paid_out + sum(|it| it.credited + it.rest);
-    // Without money for the tickets, a clerk has left them valid on purpose, and only the end of the whole payment voids them.
+    // Without money for the tickets, a clerk has left them valid on purpose, and only the end of the whole payment
+    // voids them.
     let needed = match tickets {
         Money::ZERO => others + own.fees,
         _ if planted!(PartialRefundVoids) => tickets,

@@ -1,4 +1,5 @@
-//! What only a person can tell after a restore or a repair. Each open question is a suspension of its order, which the answer ends.
+//! What only a person can tell after a restore or a repair. Each open question is a suspension of its order, which the
+//! answer ends.
 
 use super::{Claim, Purpose};
 use crate::ids::{OrderId, Timestamp};
@@ -27,8 +28,8 @@ impl Doubt {
         }
     }
 
-    /// The report that begins the suspension for `amount`, or ends it if that is 0. `cut` is the end of the restored state. As the time of
-    /// both reports, it lets only a later restore ask again.
+    /// The report that begins the suspension for `amount`, or ends it if that is 0. `cut` is the end of the restored
+    /// state. As the time of both reports, it lets only a later restore ask again.
     pub fn report(self, order: OrderId, amount: Money, cut: Timestamp) -> RecordSuspension {
         RecordSuspension {
             order,

@@ -37,8 +37,8 @@ impl Ledger {
     /// Handles [`Command::RecordRefunds`](crate::Command::RecordRefunds).
     ///
     /// # Errors
-    /// `OrderInPayment` if the report has to be repeated after the sale. `PaymentStale` if the order was not paid with this payment, or if
-    /// the report changes nothing.
+    /// `OrderInPayment` if the report has to be repeated after the sale. `PaymentStale` if the order was not paid with
+    /// this payment, or if the report changes nothing.
     pub(crate) fn record_refunds(&mut self, report: &RecordRefunds) -> Outcome {
         let id = report.order;
         self.check_refunds(report)?;
@@ -62,8 +62,9 @@ impl Ledger {
         self.balance_refunds(id, &report.carried, voiding);
         let undated = |it: &Refund| (it.id.clone(), it.amount, it.status, it.repetitions, it.claim);
         let is_same = |it: &[Refund]| it.iter().map(undated).eq(opening.iter().map(undated));
-        // A complete report that only confirms old data can be read again at any time, and must not bring its event back from the archive.
-        // A failure that the ledger has not counted is stored, because an older report about that refund can still arrive.
+        // A complete report that only confirms old data can be read again at any time, and must not bring its event
+        // back from the archive. A failure that the ledger has not counted is stored, because an older report about
+        // that refund can still arrive.
         let failed = report.refunds.iter().filter(|it| it.status == RefundStatus::Failed);
         let has_counted_failures = failed.count() <= self.refund_failures(id) as usize;
         let confirms = report.is_complete && stored.is_none() && has_counted_failures;
@@ -250,7 +251,8 @@ impl Ledger {
         Ok(())
     }
 
-    /// Turns a claim into a debt that is held, because a refund may have paid it. `is_new_try` is set if that is not the claim's own refund.
+    /// Turns a claim into a debt that is held, because a refund may have paid it. `is_new_try` is set if that is not
+    /// the claim's own refund.
     fn owe_unknown(&mut self, key: AttemptKey, is_new_try: bool) {
         let now = self.clock.now;
         let part = self.payments.change(key, |part| {

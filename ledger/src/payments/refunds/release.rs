@@ -1,4 +1,5 @@
-//! The reverse of `cover.rs`: money that refunds have covered is given back, because a refund has failed, or is needed for a claim.
+//! The reverse of `cover.rs`: money that refunds have covered is given back, because a refund has failed, or is needed
+//! for a claim.
 
 use probes::planted;
 
@@ -69,7 +70,8 @@ impl Ledger {
                     call.claim = present;
                 }
             }
-            // Only the first debt sends the email. If none can be made, each repetition of the report would send another.
+            // Only the first debt sends the email. If none can be made, each repetition of the report would send
+            // another.
             if left == unreleased && owed.is_positive() {
                 self.on_refund_failed(id);
             }
@@ -78,8 +80,8 @@ impl Ledger {
         Ok(())
     }
 
-    /// Gives back as much as the open claims need, and returns that amount. Goodwill is due on top of the refunds that were known when it
-    /// was granted, so it takes only later ones.
+    /// Gives back as much as the open claims need, and returns that amount. Goodwill is due on top of the refunds that
+    /// were known when it was granted, so it takes only later ones.
     pub(super) fn release_for_claims(&mut self, id: OrderId, carried: &[CarriedMoney]) -> Result<Money, Rejection> {
         let parts = self.parts_of_payment(self.paid_order(id)?);
         let open = parts.filter(|(_, it)| self.is_open_claim(id, it) && it.office_way().is_none());

@@ -52,8 +52,8 @@ impl Ledger {
         self.payments.get(key).map(|it| &it.reference)
     }
 
-    /// The refunds of an order that no report has changed since cluster version 8: those whose ids were stored, and one sum for the
-    /// refunds in the dashboard. Deriving them replaces a migration, also for archived events.
+    /// The refunds of an order that no report has changed since cluster version 8: those whose ids were stored, and one
+    /// sum for the refunds in the dashboard. Deriving them replaces a migration, also for archived events.
     fn opening_refunds(&self, order: &Order) -> Vec<Refund> {
         let mut refunds: Vec<Refund> = Vec::new();
         for call in self.refund_calls_of(order.id) {
@@ -122,8 +122,8 @@ impl Ledger {
         claims.any(|it| it.state == AttemptState::Owed)
     }
 
-    /// When the claim of an unanswered call was last covered otherwise, in whole or in part. If the call was carried out, its refund will
-    /// take other money of the order.
+    /// When the claim of an unanswered call was last covered otherwise, in whole or in part. If the call was carried
+    /// out, its refund will take other money of the order.
     pub fn crossed_call(&self, order: OrderId) -> Option<Timestamp> {
         let crossed_at = |call: &Refund| {
             let claim = self.attempt(order, call.claim?.attempt)?;
@@ -133,8 +133,8 @@ impl Ledger {
         self.refunds.get(&order)?.iter().filter_map(crossed_at).max()
     }
 
-    /// What the provider has returned of an order's money, or is returning. For the new order of an exchange, it is the share of the old
-    /// order's refunds.
+    /// What the provider has returned of an order's money, or is returning. For the new order of an exchange, it is the
+    /// share of the old order's refunds.
     pub fn reported_refunds(&self, id: OrderId) -> Money {
         let Some(order) = self.paid_online(id) else {
             let link = self.orders.get(&id).and_then(Order::exchanged_from);
@@ -163,8 +163,9 @@ impl Ledger {
         parts.filter(is_covered).map(|it| it.amount).sum()
     }
 
-    /// What the provider has refunded beyond the money of an order. Example: a chargeback has taken all of a payment of 100, and 30 were
-    /// refunded in the dashboard too. It also includes refunds for which the order has no further payment part.
+    /// What the provider has refunded beyond the money of an order. Example: a chargeback has taken all of a payment of
+    /// 100, and 30 were refunded in the dashboard too. It also includes refunds for which the order has no further
+    /// payment part.
     pub fn excess_refunds(&self, id: OrderId) -> Money {
         let order = self.orders.get(&id);
         let covered = order.map_or(Money::ZERO, |it| self.covered_refunds(it));

@@ -100,12 +100,13 @@ pub struct ReportedRefund {
     pub repetitions: u8,
     /// The try that the refund's idempotency key or reference names. The ledger ignores it if the claim does not fit.
     pub call: Option<ClaimTry>,
-    /// The [`RefundDetails::request`](crate::payments::RefundDetails::request) in the refund's key; `None` if only a short form of the key
-    /// is known.
+    /// The [`RefundDetails::request`](crate::payments::RefundDetails::request) in the refund's key; `None` if only a
+    /// short form of the key is known.
     pub request: Option<u64>,
     /// The claim that the provider has stored with the refund.
     pub claim: Option<Claim>,
-    /// Why the refund has failed. With the status `Unknown`, it means that no answer is expected any more, so the claim becomes a debt.
+    /// Why the refund has failed. With the status `Unknown`, it means that no answer is expected any more, so the claim
+    /// becomes a debt.
     pub failure: Option<RefundError>,
     /// Whether the ledger's sum of refunds without ids includes this one.
     pub is_counted: bool,

@@ -1,5 +1,5 @@
-//! Goal: tables of any layout are refused until their columns are confirmed, and are then read correctly. Each example has a credit of
-//! 1,200.00 with a reference and a debit of 50.50, both on 12 March 2027.
+//! Goal: tables of any layout are refused until their columns are confirmed, and are then read correctly. Each example
+//! has a credit of 1,200.00 with a reference and a debit of 50.50, both on 12 March 2027.
 
 use bank::{Iban, Mapping, Reading, Reference, StatementError, StatementFile, Tables};
 use jiff::civil::date;

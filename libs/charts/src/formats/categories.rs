@@ -1,5 +1,5 @@
-//! Categories of a plan whose format has no keys for them. A price names a category by its key or its name, so no key is the
-//! name of another category.
+//! Categories of a plan whose format has no keys for them. A price names a category by its key or its name, so no key
+//! is the name of another category.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::rc::Rc;
@@ -14,8 +14,8 @@ const OTHERS: &str = "Other seats";
 /// The category of a plan without any.
 const ONLY: &str = "A";
 
-/// The categories that chairs have: first the `defined` ones, then others in the order of the chairs. Each chair gets the name of
-/// its category as the first one has spelled it.
+/// The categories that chairs have: first the `defined` ones, then others in the order of the chairs. Each chair gets
+/// the name of its category as the first one has spelled it.
 pub(super) fn of(defined: &[String], chairs: &mut [Placed], notes: &mut Vec<Cause>) -> Vec<Category> {
     let without = chairs.iter().filter(|chair| chair.category.is_empty()).count();
     let missing: Rc<str> = match defined {
@@ -81,7 +81,8 @@ fn with_keys(mut names: Vec<Rc<str>>) -> Vec<Category> {
             .map(|(letter, name)| category(letter, name))
             .collect();
     }
-    // A letter is the name of another category here: short names are their own keys, and others get letters that are no names.
+    // A letter is the name of another category here: short names are their own keys, and others get letters that are no
+    // names.
     let mut free = (0..)
         .map(letter)
         .filter(|letter| !lower.contains(&letter.to_lowercase()));

@@ -16,8 +16,8 @@ const BEHIND_MAX: usize = 3;
 /// The usual relation of a hall's width to its depth.
 const SHAPE: f64 = 1.8;
 
-/// Sorts rows and chairs by their labels and gives each chair a position: rows behind each other, their chairs centred, with an aisle
-/// where numbers are missing.
+/// Sorts rows and chairs by their labels and gives each chair a position: rows behind each other, their chairs centred,
+/// with an aisle where numbers are missing.
 pub(super) fn lay_out(chairs: &mut Vec<Placed>) {
     let mut blocks: Vec<Vec<Placed>> = Vec::new();
     let mut known = HashMap::new();
@@ -79,7 +79,8 @@ fn sorted_rows(block: &mut [Placed]) -> Vec<Range<usize>> {
     rows
 }
 
-/// Whether numbers follow each other as on a walk along the row, also where odd ones are on the left and even ones on the right.
+/// Whether numbers follow each other as on a walk along the row, also where odd ones are on the left and even ones on
+/// the right.
 fn is_walk(row: &[Placed]) -> bool {
     let numbers: Option<Vec<i64>> = row.iter().map(|chair| chair.number.parse().ok()).collect();
     numbers.is_some_and(|numbers| numbers.windows(2).all(|pair| (pair[1] - pair[0]).abs() <= 2))
@@ -134,7 +135,8 @@ fn place_row(row: &mut [Placed], depth: u32, usual: u64) -> f64 {
     x + CHAIR
 }
 
-/// Where the middle of each block's first row is. Few blocks stand behind each other; many fill lines of about equal width.
+/// Where the middle of each block's first row is. Few blocks stand behind each other; many fill lines of about equal
+/// width.
 fn corners(sizes: &[(f64, f64)]) -> Vec<(f64, f64)> {
     let area: f64 = sizes
         .iter()

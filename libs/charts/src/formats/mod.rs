@@ -1,7 +1,7 @@
 //! Import and export of hall plans.
 //!
-//! All formats but our own describe single chairs: [`drawing::Drawing`] is what they have in common, and makes a chart of it. An
-//! import says what it guessed or left out, and an export what the format cannot express.
+//! All formats but our own describe single chairs: [`drawing::Drawing`] is what they have in common, and makes a chart
+//! of it. An import says what it guessed or left out, and an export what the format cannot express.
 
 mod categories;
 mod drawing;
@@ -102,8 +102,8 @@ pub struct Exported {
 /// Reads a file with a hall plan.
 ///
 /// # Errors
-/// The file has another format, or the plan has faults, or it exceeds a limit. Limits hold for the chart and not for the file,
-/// which may contain pictures. A chart that is returned can be stored in our own format.
+/// The file has another format, or the plan has faults, or it exceeds a limit. Limits hold for the chart and not for
+/// the file, which may contain pictures. A chart that is returned can be stored in our own format.
 pub fn read(file: &[u8], options: &Options) -> Result<Imported, Faults> {
     Draft::read(file, options)?.check()
 }

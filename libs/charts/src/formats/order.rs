@@ -3,9 +3,9 @@
 use crate::Point;
 use crate::chart::{Chart, Row};
 
-/// Lists the rows of each block from the front: by the chair that is nearest to the stage. A hall sorts rows by the middle between their
-/// ends, which is behind the chairs of a curved row, and the further the longer the row is. If that gives another order, the chart says
-/// that its rows are in order.
+/// Lists the rows of each block from the front: by the chair that is nearest to the stage. A hall sorts rows by the
+/// middle between their ends, which is behind the chairs of a curved row, and the further the longer the row is. If
+/// that gives another order, the chart says that its rows are in order.
 pub(super) fn sort_rows(chart: &mut Chart) {
     let focus = chart.focus;
     let to_middle = |row: &Row| {

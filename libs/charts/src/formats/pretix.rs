@@ -1,7 +1,7 @@
 //! Seating plans of pretix. Positions are nested: a chair's is relative to its row, and the row's to its zone.
 //!
-//! pretix draws in pixels, so the scale is calculated from the usual distance of two chairs. Older plans lack some members,
-//! and unknown members are ignored.
+//! pretix draws in pixels, so the scale is calculated from the usual distance of two chairs. Older plans lack some
+//! members, and unknown members are ignored.
 
 mod export;
 mod text;

@@ -28,7 +28,8 @@ pub(super) fn is_in_centimetres(chairs: &[Placed]) -> bool {
     usual(chairs).is_none_or(|usual| CENTIMETRES.contains(&usual))
 }
 
-/// How many centimetres a unit of the drawing is: the nearest chair is usually [`PITCH`] away, beside, behind or across a table.
+/// How many centimetres a unit of the drawing is: the nearest chair is usually [`PITCH`] away, beside, behind or across
+/// a table.
 pub(super) fn scale(chairs: &[Placed]) -> f64 {
     let distances = nearest(chairs);
     let Some(usual) = distances.get(distances.len() / 2) else {

@@ -1,5 +1,5 @@
-//! Detection of a hall's focal point: a stage, a screen, a playing field or an altar. The best seats are near it, so a plan without it
-//! could sell the last row first.
+//! Detection of a hall's focal point: a stage, a screen, a playing field or an altar. The best seats are near it, so a
+//! plan without it could sell the last row first.
 
 use std::collections::BTreeMap;
 

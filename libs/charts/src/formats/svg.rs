@@ -1,6 +1,6 @@
 //! Drawings. A chair is any element with the attribute `data-seat`, which is its number. `data-row`, `data-block`,
-//! `data-category` and `data-flags` stand beside it or in a group round it. Drawings without them are read by the names that a
-//! drawing program gives to elements, or by the texts on the chairs (`names.rs`).
+//! `data-category` and `data-flags` stand beside it or in a group round it. Drawings without them are read by the names
+//! that a drawing program gives to elements, or by the texts on the chairs (`names.rs`).
 //!
 //! A drawing has any scale, unless its root says `data-unit="cm"` as our own exports do.
 

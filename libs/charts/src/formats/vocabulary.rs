@@ -1,4 +1,5 @@
-//! Vocabulary for rows, seats and blocks in imported plans. Words are written as [`words`] returns them: lower case, without accents.
+//! Vocabulary for rows, seats and blocks in imported plans. Words are written as [`words`] returns them: lower case,
+//! without accents.
 
 use super::labels::{divided, words};
 
@@ -266,7 +267,8 @@ impl SeatColumn {
     }
 }
 
-/// Whether a line that begins with this text is a sum of others, as in `Total` or `Total of seats`. Longer texts are names.
+/// Whether a line that begins with this text is a sum of others, as in `Total` or `Total of seats`. Longer texts are
+/// names.
 pub fn is_total(first: &str) -> bool {
     let words = words(first);
     words.len() <= TOTAL_WORDS_MAX && words.first().is_some_and(|word| has(TOTAL, word))

@@ -84,7 +84,8 @@ fn change(value: &mut Value, kind: &Kind, bytes_max: usize) {
     }
 }
 
-/// Repeats the elements, up to the size of the largest plan. By the choice, the copies are equal, or have other names and places.
+/// Repeats the elements, up to the size of the largest plan. By the choice, the copies are equal, or have other names
+/// and places.
 fn repeat(list: &mut Vec<Value>, choice: u32, bytes_max: usize) {
     let bytes: usize = list.iter().map(|value| value.to_string().len() + 9).sum();
     let times = (1 << (choice % 20)).min(bytes_max / bytes.max(1));

@@ -1,4 +1,5 @@
-//! Goal: whatever a plan contains, its import ends with a hall within the limits or with a short refusal, and never panics.
+//! Goal: whatever a plan contains, its import ends with a hall within the limits or with a short refusal, and never
+//! panics.
 //! Method: valid plans are changed at random, with the seed of each case. An allocator counts.
 //!
 //! `USHER_FUZZ_SECONDS=600` tries new seeds for so many seconds in each format, best in a release build.

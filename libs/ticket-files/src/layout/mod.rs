@@ -1,5 +1,5 @@
-//! Page layout. No element covers another or leaves the page, however long the texts are: they wrap, shrink, and continue on a further
-//! page.
+//! Page layout. No element covers another or leaves the page, however long the texts are: they wrap, shrink, and
+//! continue on a further page.
 
 mod further;
 mod receipt;

@@ -1,5 +1,5 @@
-//! A receipt: the seller and the recipient, numbers and dates, a table of what was bought, and the tax. Long tables continue on
-//! further pages, and texts that are too long for their place follow in full at the end.
+//! A receipt: the seller and the recipient, numbers and dates, a table of what was bought, and the tax. Long tables
+//! continue on further pages, and texts that are too long for their place follow in full at the end.
 
 use super::{
     BOTTOM, Element, INNER, MARGIN, More, Placed, Role, Sheet, TOP, WIDTH, bold, further, height, push, rect, regular,
@@ -198,7 +198,8 @@ impl Writer {
     }
 }
 
-/// Cells from the left to the right, at the top of the page: words in the first column, and numbers at the right ends of the others.
+/// Cells from the left to the right, at the top of the page: words in the first column, and numbers at the right ends
+/// of the others.
 fn row(cells: &[String], style: Style) -> Vec<Placed> {
     let others = cells.len().saturating_sub(1) as f32;
     let first = INNER - others * (NUMBERS + CELL_GAP);

@@ -1,4 +1,5 @@
-//! A report on A4 in landscape. Each column is as wide as its longest text, and the type of a wide table is reduced until it fits.
+//! A report on A4 in landscape. Each column is as wide as its longest text, and the type of a wide table is reduced
+//! until it fits.
 
 use super::{Element, HEIGHT, MARGIN, Placed, Role, Sheet, WIDTH, bold, height, push, rect, regular};
 use crate::report::{Report, ReportTable};

@@ -1,6 +1,8 @@
-//! Goal: whatever is written on tickets, nothing covers anything else, nothing leaves the page, and the file is accessible.
+//! Goal: whatever is written on tickets, nothing covers anything else, nothing leaves the page, and the file is
+//! accessible.
 //!
-//! Method: random texts of all scripts in all fields, from fixed seeds. The same boxes are checked that the file is drawn from.
+//! Method: random texts of all scripts in all fields, from fixed seeds. The same boxes are checked that the file is
+//! drawn from.
 
 use std::sync::Arc;
 
@@ -14,7 +16,8 @@ use crate::text::tests::NAMES;
 use crate::text::{Block, Line};
 use crate::{Document, Drawing, Logo, Page, Receipt, Table, pdf, receipt_pdf};
 
-/// Parts of texts. The last ones are hard: no spaces, stacked accents, wide letters, controls, letters that no font has.
+/// Parts of texts. The last ones are hard: no spaces, stacked accents, wide letters, controls, letters that no font
+/// has.
 const PARTS: [&str; 32] = [
     "Konzert ",
     "WIENER ",

@@ -164,7 +164,8 @@ impl Writer<'_, '_> {
         rows
     }
 
-    /// The facts with values in one size, and the height that they need. In the smallest size all of them share `height`.
+    /// The facts with values in one size, and the height that they need. In the smallest size all of them share
+    /// `height`.
     fn rows(&self, size: f32, height: f32) -> (Vec<[Placed; 2]>, f32) {
         const GAP: f32 = 7.0;
         /// While the height is not limited, a text is made smaller only to keep a word whole.

@@ -1,8 +1,8 @@
 //! The fonts, and which of them has a letter.
 //!
-//! A text uses the first font of the list that has its letters: Archivo, the shop's font, then one for each script. They cover the
-//! recommended scripts of Unicode (UAX #31, table 5), and some more. `fonts/README.md`
-//! says where they come from.
+//! A text uses the first font of the list that has its letters: Archivo, the shop's font, then one for each script.
+//! They cover the recommended scripts of Unicode (UAX #31, table 5), and some more. `fonts/README.md` says where they
+//! come from.
 
 use std::sync::{LazyLock, OnceLock};
 

@@ -147,7 +147,8 @@ fn shaped(text: &str, range: Range<usize>, face: FaceNo, is_rtl: bool) -> Vec<Kr
     glyphs.map(glyph).collect()
 }
 
-/// Latin letters for those that no font has. The letters themselves stay in the file, for programs that copy or read the text.
+/// Latin letters for those that no font has. The letters themselves stay in the file, for programs that copy or read
+/// the text.
 fn spelled(text: &str, range: Range<usize>, weight: Weight) -> Vec<KrillaGlyph> {
     let face = FaceNo::latin(weight).face();
     let mut glyphs = Vec::new();

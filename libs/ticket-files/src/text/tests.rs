@@ -1,4 +1,5 @@
-//! Goal: names of all widely used scripts have their own letters, and no word is divided that a smaller size keeps whole.
+//! Goal: names of all widely used scripts have their own letters, and no word is divided that a smaller size keeps
+//! whole.
 
 use super::face::FaceNo;
 use super::{Block, Style, Weight};

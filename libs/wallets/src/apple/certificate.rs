@@ -1,5 +1,5 @@
-//! The certificate of a pass type with its key, and Apple's certificate that vouches for it. Whatever does not fit together is
-//! refused here, because phones refuse tickets without a reason.
+//! The certificate of a pass type with its key, and Apple's certificate that vouches for it. Whatever does not fit
+//! together is refused here, because phones refuse tickets without a reason.
 
 use std::fmt;
 
@@ -111,8 +111,8 @@ impl PassCertificate {
         &self.team
     }
 
-    /// When the first of both certificates expires, in seconds since the Unix epoch. Phones refuse tickets that are signed later.
-    /// Those that they have stay valid.
+    /// When the first of both certificates expires, in seconds since the Unix epoch. Phones refuse tickets that are
+    /// signed later. Those that they have stay valid.
     pub fn expires_at_s(&self) -> u64 {
         let end = |of: &Certificate| of.tbs_certificate().validity().not_after;
         let ends = [&self.certificate, &self.intermediate].map(end);

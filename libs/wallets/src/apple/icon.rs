@@ -1,5 +1,5 @@
-//! The pictures of a ticket: an icon for messages about it, and the house's logo. Each in three sizes, for screens with one, two
-//! and three pixels to a point.
+//! The pictures of a ticket: an icon for messages about it, and the house's logo. Each in three sizes, for screens with
+//! one, two and three pixels to a point.
 
 use std::io::Cursor;
 

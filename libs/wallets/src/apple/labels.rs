@@ -49,8 +49,8 @@ labels! {
 
 /// The file `pass.strings` with the translations of `own` labels into `other` ones.
 ///
-/// A phone replaces every text of a ticket that it finds in the file. A label that is also a text of this ticket, for example the
-/// name of an event, is therefore left out.
+/// A phone replaces every text of a ticket that it finds in the file. A label that is also a text of this ticket, for
+/// example the name of an event, is therefore left out.
 pub(super) fn strings(own: &Labels, other: &Labels, texts: &[&str]) -> Vec<u8> {
     let mut lines = Vec::new();
     for (own, other) in own.all().zip(other.all()) {

@@ -1,7 +1,7 @@
 //! Tickets for Apple Wallet: `.pkpass` files, as Apple's "Wallet Passes" describes them.
 //!
-//! A file is a ZIP archive with the ticket in `pass.json`, pictures, translations, a list of all files with their hashes, and a
-//! signature of this list by the certificate of the pass type.
+//! A file is a ZIP archive with the ticket in `pass.json`, pictures, translations, a list of all files with their
+//! hashes, and a signature of this list by the certificate of the pass type.
 
 mod archive;
 mod certificate;

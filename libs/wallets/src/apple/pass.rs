@@ -32,8 +32,8 @@ pub(super) struct ApplePass<'a> {
     background_color: String,
     foreground_color: String,
     label_color: String,
-    /// From some time before, the ticket is on the locked screen. Wallet is reported to file the pass as expired a day later, so a longer
-    /// ticket has none.
+    /// From some time before, the ticket is on the locked screen. Wallet is reported to file the pass as expired a day
+    /// later, so a longer ticket has none.
     #[serde(skip_serializing_if = "Option::is_none")]
     relevant_date: Option<&'a str>,
     /// Replaces `relevant_date` from iOS 18 on.

@@ -1,4 +1,5 @@
-//! The signature of a ticket's list of files: CMS (RFC 5652, formerly PKCS #7), detached, with the time at which it was made.
+//! The signature of a ticket's list of files: CMS (RFC 5652, formerly PKCS #7), detached, with the time at which it was
+//! made.
 
 use std::time::Duration;
 

@@ -1,10 +1,10 @@
 //! Tickets for Google Wallet: links with a signed token (RFC 7519), as Google's "Google Wallet API JWT" describes it.
 //!
-//! A token that contains a ticket exceeds Google's safe length of 1,800 characters. A short one names a ticket that the caller has
-//! stored through Google's REST API.
+//! A token that contains a ticket exceeds Google's safe length of 1,800 characters. A short one names a ticket that the
+//! caller has stored through Google's REST API.
 //!
-//! Google keeps the first ticket with an id, whatever a later link contains. The id therefore contains a hash of the ticket, and a
-//! changed ticket is a new one for Google.
+//! Google keeps the first ticket with an id, whatever a later link contains. The id therefore contains a hash of the
+//! ticket, and a changed ticket is a new one for Google.
 
 mod account;
 mod object;

@@ -9,8 +9,8 @@ const ROOT: u32 = 0;
 /// The owner of a socket that was closed is reported as root, so no other state counts.
 const ESTABLISHED: &str = "01";
 
-/// Whether root or this process's user has connected from `client` to `listener`. Always true on a system without the table. Blocks
-/// its thread.
+/// Whether root or this process's user has connected from `client` to `listener`. Always true on a system without the
+/// table. Blocks its thread.
 pub(crate) fn is_own_user(client: SocketAddr, listener: SocketAddr) -> io::Result<bool> {
     let path = match listener {
         SocketAddr::V4(_) => "/proc/self/net/tcp",

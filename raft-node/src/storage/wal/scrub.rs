@@ -79,8 +79,8 @@ impl LogFiles {
         Err(io::Error::other(format!("{path} cannot be deleted")))
     }
 
-    /// Copies the needed entries to new files and deletes the others, so that no file has a purged entry. Errors are those of
-    /// [`Self::replace`].
+    /// Copies the needed entries to new files and deletes the others, so that no file has a purged entry. Errors are
+    /// those of [`Self::replace`].
     pub async fn replace_all(&self) -> io::Result<()> {
         let open = self.inspect(None).await?.open;
         self.replace(&segment::path(open)).await

@@ -1,5 +1,5 @@
-//! Index of the log's segments: the segment of each entry, and the part of each segment that is still needed. Pure bookkeeping, without
-//! I/O.
+//! Index of the log's segments: the segment of each entry, and the part of each segment that is still needed. Pure
+//! bookkeeping, without I/O.
 //!
 //! The index describes the log as it was *written*. The log in memory may be ahead of it, so checkpoints are
 //! taken from here.

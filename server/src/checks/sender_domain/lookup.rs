@@ -37,7 +37,8 @@ pub async fn texts(resolver: &TokioResolver, name: &str) -> Result<Option<Vec<St
     }
 }
 
-/// A record's strings, joined without spaces (RFC 7208 §3.3, RFC 7489 §6.1). Findings quote it, so it has no control characters.
+/// A record's strings, joined without spaces (RFC 7208 §3.3, RFC 7489 §6.1). Findings quote it, so it has no control
+/// characters.
 fn text(record: &Record) -> Option<String> {
     let RData::TXT(txt) = &record.data else {
         return None;

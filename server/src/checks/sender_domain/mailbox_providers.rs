@@ -4,7 +4,8 @@ use super::Finding;
 
 const STEP: &str = "domain";
 
-/// The domains of a provider's mailboxes, and the further domains of its mail servers. `*` stands for any public suffix.
+/// The domains of a provider's mailboxes, and the further domains of its mail servers. `*` stands for any public
+/// suffix.
 #[rustfmt::skip] // it is a table
 const PROVIDERS: [(&[&str], &[&str]); 19] = [
     (&["gmail.com", "googlemail.com"], &["google.com"]),

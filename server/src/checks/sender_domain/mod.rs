@@ -1,7 +1,9 @@
-//! Checks whether receivers will trust the sender's domain, for the setup, the command line and the checks before a sale.
+//! Checks whether receivers will trust the sender's domain, for the setup, the command line and the checks before a
+//! sale.
 //!
-//! A receiver needs a pass of SPF or of DKIM. Neither can be proved from here: only the provider has the addresses from which it sends,
-//! and the selector of its DKIM key. So the findings describe the domain's records, and none of them is a failure.
+//! A receiver needs a pass of SPF or of DKIM. Neither can be proved from here: only the provider has the addresses from
+//! which it sends, and the selector of its DKIM key. So the findings describe the domain's records, and none of them is
+//! a failure.
 
 mod dmarc;
 mod lookup;
@@ -15,7 +17,8 @@ use futures::future::join;
 use hickory_resolver::TokioResolver;
 use mail::Smtp;
 
-/// Asks the system's name servers, for a few seconds at most. Empty if the check of the mail server refuses the sender anyway.
+/// Asks the system's name servers, for a few seconds at most. Empty if the check of the mail server refuses the sender
+/// anyway.
 pub async fn check(smtp: &Smtp) -> Vec<Finding> {
     match smtp.sender_domain() {
         Some(domain) => check_with(lookup::system_resolver(), domain, smtp.host()).await,

@@ -43,8 +43,8 @@ pub(crate) struct CoreParts {
     pub(crate) forwarded: Arc<ForwardedRequests>,
 }
 
-/// Whether a command is one that a buyer's own visit, reservation, release or join needs. A front can take no money, issue no ticket
-/// and change no event.
+/// Whether a command is one that a buyer's own visit, reservation, release or join needs. A front can take no money,
+/// issue no ticket and change no event.
 fn is_of_buyers(command: &Command) -> bool {
     match command {
         Command::OpenOrder(order) => order.office.is_none() && order.voucher.is_none() && order.instead_of.is_none(),

@@ -1,4 +1,5 @@
-//! Makes the views of events for a front: what has changed since those that it has. A core node keeps nothing about fronts.
+//! Makes the views of events for a front: what has changed since those that it has. A core node keeps nothing about
+//! fronts.
 
 use std::collections::BTreeSet;
 

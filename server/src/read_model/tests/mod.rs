@@ -1,5 +1,6 @@
-//! Goal: whatever happens to its files and to the feed, the model ends up consistent with the ledger, and keeps histories. Method: a real
-//! node applies entries, models run on real directories, and files are damaged or deleted between and during runs.
+//! Goal: whatever happens to its files and to the feed, the model ends up consistent with the ledger, and keeps
+//! histories. Method: a real node applies entries, models run on real directories, and files are damaged or deleted
+//! between and during runs.
 
 mod archive;
 mod damage;

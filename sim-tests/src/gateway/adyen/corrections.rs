@@ -1,6 +1,8 @@
-//! Movements that Adyen corrects by itself: it repeats captures and refunds after a technical issue, and defends duplicate chargebacks.
+//! Movements that Adyen corrects by itself: it repeats captures and refunds after a technical issue, and defends
+//! duplicate chargebacks.
 //!
-//! A correction follows within seconds, also after the faults have ended. No run lasts the ten days after which Usher stops waiting.
+//! A correction follows within seconds, also after the faults have ended. No run lasts the ten days after which Usher
+//! stops waiting.
 
 use test_adyen::{Account, Failure};
 
@@ -37,8 +39,8 @@ impl Adyen {
         self.correct(id, DUPLICATE_PERCENT, row, duplicate, defend).await;
     }
 
-    /// With a probability of `percent` %, makes a movement of the payment `id`, and later its correction. `movement` returns `None` if
-    /// the payment's state does not allow it.
+    /// With a probability of `percent` %, makes a movement of the payment `id`, and later its correction. `movement`
+    /// returns `None` if the payment's state does not allow it.
     async fn correct<T>(
         &self,
         id: &str,

@@ -1,6 +1,6 @@
-//! Adyen in a run: the product's own gateway talks to the stand-in [`test_adyen`]. Calls and answers are lost, and calls take effect
-//! long after their caller has given up. What buyers, banks and organizers do there is in `people.rs`, and what Adyen
-//! corrects by itself in `corrections.rs`.
+//! Adyen in a run: the product's own gateway talks to the stand-in [`test_adyen`]. Calls and answers are lost, and
+//! calls take effect long after their caller has given up. What buyers, banks and organizers do there is in
+//! `people.rs`, and what Adyen corrects by itself in `corrections.rs`.
 //!
 //! A settlement report appears some seconds after a node has missed it, so that the repair of a shard has to wait.
 

@@ -1,5 +1,5 @@
-//! Actions of others at Adyen. Buyers pay on the hosted page, whatever has become of their order: some twice, and some after the page
-//! has expired. Banks take money back and return refunds, and organizers refund in the Customer Area.
+//! Actions of others at Adyen. Buyers pay on the hosted page, whatever has become of their order: some twice, and some
+//! after the page has expired. Banks take money back and return refunds, and organizers refund in the Customer Area.
 //!
 //! A payment has either a dispute or a refund in the Customer Area.
 
@@ -123,7 +123,8 @@ impl Adyen {
         }
     }
 
-    /// Whether a further reversal would look like a repeated delivery of the duplicate's. Usher then only raises an alarm.
+    /// Whether a further reversal would look like a repeated delivery of the duplicate's. Usher then only raises an
+    /// alarm.
     fn is_ambiguous(&self, id: &str) -> bool {
         let account = &self.books().account;
         let payment = account.payment(id);

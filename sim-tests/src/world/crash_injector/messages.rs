@@ -10,7 +10,8 @@ use crate::steps::step::Step;
 const CRASHES_MAX: u64 = 5;
 
 impl CrashInjector {
-    /// `commands`: those of one entry, and whether each was deferred. `proposed`: the random bytes of an entry that is not applied yet.
+    /// `commands`: those of one entry, and whether each was deferred. `proposed`: the random bytes of an entry that is
+    /// not applied yet.
     pub(super) fn disturb_messages(
         &self,
         inner: &mut Inner,

@@ -1,7 +1,8 @@
 //! Ballots that close around the loss of a shard, in that shard or in another one.
 //!
-//! No entrant reads two results, on the status page or in emails, unless the organizer has ordered a new draw. A ballot whose closing is
-//! lost waits for that order, or for the fingerprint and round that were published. These are accepted only for the same roster.
+//! No entrant reads two results, on the status page or in emails, unless the organizer has ordered a new draw. A ballot
+//! whose closing is lost waits for that order, or for the fingerprint and round that were published. These are accepted
+//! only for the same roster.
 
 use std::time::Duration;
 

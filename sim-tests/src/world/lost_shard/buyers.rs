@@ -1,5 +1,5 @@
-//! Buyers who order seats in the lost shard and in another one, pay, and have some of their tickets moved or refunded. Others take
-//! free tickets.
+//! Buyers who order seats in the lost shard and in another one, pay, and have some of their tickets moved or refunded.
+//! Others take free tickets.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -78,7 +78,8 @@ impl Caller {
         }
     }
 
-    /// Sends a request once, and to the witness if there is one: the other core nodes may lag. `None` without a success.
+    /// Sends a request once, and to the witness if there is one: the other core nodes may lag. `None` without a
+    /// success.
     pub async fn try_during(&self, loss: &Loss, method: &str, path: &str, body: &Value) -> Option<Value> {
         let at = loss.witness.unwrap_or(self.client.random().next());
         match self.ask_at(at, method, path, body).await {

@@ -45,8 +45,9 @@ pub(super) fn shards_agree(ledgers: &Ledgers, event: EventId) -> Result<(), Stri
     }
 }
 
-/// Only an order of the lost shard can be lost. Its seats are then not on sale, and it is listed unless it was free. Of an order
-/// that only Adyen knows, the repair can name only the account, so the sale has to be paused if its buyer has the tickets.
+/// Only an order of the lost shard can be lost. Its seats are then not on sale, and it is listed unless it was free. Of
+/// an order that only Adyen knows, the repair can name only the account, so the sale has to be paused if its buyer has
+/// the tickets.
 fn paid_orders_are_kept_or_listed(case: &Case, ledgers: &Ledgers, told: &Told, findings: &str) -> Result<(), String> {
     for (id, Purchase { legs, is_shown }) in told {
         let home = &ledgers[&id.home()];
@@ -99,15 +100,17 @@ fn is_at_adyen(case: &Case, reference: &str) -> bool {
     case.world.accounts.adyen.is_some() && PaymentRef::from(reference).account() == SECOND
 }
 
-/// The provider keeps the price of every paid order, less what was refunded in advance. It has other money only for orders that wait for
-/// their buyer or a webhook, which takes up to 15 minutes, and for refunds that the repair has turned into debts.
+/// The provider keeps the price of every paid order, less what was refunded in advance. It has other money only for
+/// orders that wait for their buyer or a webhook, which takes up to 15 minutes, and for refunds that the repair has
+/// turned into debts.
 fn payments_are_those_of_paid_orders(case: &Case, ledgers: &Ledgers) -> Result<(), String> {
     for (reference, payment) in case.world.accounts.payments().iter() {
         let id = text::parse_order(&payment.order).ok_or("a payment without an order")?;
         let home = &ledgers[&id.home()];
         let order = home.order(id);
         let is_open = matches!(payment.state, ProviderState::Authorized | ProviderState::Captured);
-        // Adyen's reports do not list an authorization, so it lapses there if its webhook was in the lost entries (ADR 0138).
+        // Adyen's reports do not list an authorization, so it lapses there if its webhook was in the lost entries (ADR
+        // 0138).
         let may_lapse =
             payment.state == ProviderState::Authorized && is_at_adyen(case, reference) && id.home() == case.shard;
         if !is_open || may_lapse || order.is_some_and(|it| it.event != EVENT) {

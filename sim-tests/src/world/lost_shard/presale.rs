@@ -1,7 +1,7 @@
 //! A presale with single-use codes during the loss of its waiting room.
 //!
-//! Afterwards each position and each code has one valid token. A fan whose entry has survived keeps their position, and the token of a
-//! lost entry is refused. Its code is available again, to the fan or to a rival.
+//! Afterwards each position and each code has one valid token. A fan whose entry has survived keeps their position, and
+//! the token of a lost entry is refused. Its code is available again, to the fan or to a rival.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
-//! A tour whose presale has its waiting room in the shard that is lost. Its seats are in that shard, or also in another one.
+//! A tour whose presale has its waiting room in the shard that is lost. Its seats are in that shard, or also in another
+//! one.
 
 use std::sync::Arc;
 
@@ -131,7 +132,8 @@ impl Fan {
     }
 }
 
-/// The position that all core nodes and one random node or front show for a queue token. `None` if all refuse the token.
+/// The position that all core nodes and one random node or front show for a queue token. `None` if all refuse the
+/// token.
 ///
 /// # Errors
 /// They differ, or one has no answer or no position.

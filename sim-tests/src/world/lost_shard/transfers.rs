@@ -1,8 +1,8 @@
-//! A house whose buyers pay by bank transfer for seats in the shard that is lost. Its treasurer imports a statement, pays debts with a
-//! payout file and confirms a reversal while entries can be lost.
+//! A house whose buyers pay by bank transfer for seats in the shard that is lost. Its treasurer imports a statement,
+//! pays debts with a payout file and confirms a reversal while entries can be lost.
 //!
-//! Afterwards every payment that was booked has paid its order or is listed, and so is every order that waited for its transfer. No debt
-//! is paid out twice, and no payment is both kept and returned.
+//! Afterwards every payment that was booked has paid its order or is listed, and so is every order that waited for its
+//! transfer. No debt is paid out twice, and no payment is both kept and returned.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -297,7 +297,8 @@ impl Transfers {
     }
 }
 
-/// Creates the house, and an event with a section in every shard. Returns the event, and the body of a reservation in the lost shard.
+/// Creates the house, and an event with a section in every shard. Returns the event, and the body of a reservation in
+/// the lost shard.
 async fn offer_transfers(case: &Case, treasurer: &Caller) -> Result<(EventId, Value), String> {
     let account = json!({"holder": "The Club", "iban": "DE89370400440532013000"});
     let house = json!({"revision": 0, "face": {"name": "The Club", "bank_account": account}});

@@ -1,11 +1,13 @@
-//! The log of a simulated run. It is a crate of its own, so that its generic formatting code can be optimized while the simulator is not.
+//! The log of a simulated run. It is a crate of its own, so that its generic formatting code can be optimized while the
+//! simulator is not.
 
 use std::io::{BufWriter, Stdout, Write};
 use std::sync::Mutex;
 
 use tracing_subscriber::fmt::MakeWriter;
 
-/// The log of a run. It has millions of lines, and is written in blocks; the last one when this is dropped, also by a panic.
+/// The log of a run. It has millions of lines, and is written in blocks; the last one when this is dropped, also by a
+/// panic.
 pub struct Log(&'static Mutex<BufWriter<Stdout>>);
 
 impl Log {

@@ -368,8 +368,8 @@ fn reset_clock(world: &mut dyn Scenario) -> Option<()> {
     world.attempt(shard, Command::ResetClock)
 }
 
-/// Delivers up to `limit` messages of one outbox to a shard that is not closed for a repair. If the acknowledgement is lost, they
-/// are delivered again later.
+/// Delivers up to `limit` messages of one outbox to a shard that is not closed for a repair. If the acknowledgement is
+/// lost, they are delivered again later.
 pub fn relay(world: &mut dyn Scenario, limit: usize, is_acknowledgement_lost: bool) -> Option<()> {
     let mut outboxes = world.outboxes();
     outboxes.retain(|(_, to, _)| world.shard(*to).closed_since().is_none());

@@ -29,8 +29,8 @@ pub fn all() -> Vec<(usize, Action)> {
     tables.concat()
 }
 
-/// Creates events, and plays all actions and a test's `own` ones until the log has at least `commands` entries. Each sequence has
-/// its own weights, and repeats some actions in bursts.
+/// Creates events, and plays all actions and a test's `own` ones until the log has at least `commands` entries. Each
+/// sequence has its own weights, and repeats some actions in bursts.
 pub fn play_all<S: Scenario>(scenario: &mut S, own: &[(usize, Action<S>)], commands: usize) {
     // Leaves room for resets of the clock.
     scenario.world_mut().now = Timestamp(1_700_000_000_000);

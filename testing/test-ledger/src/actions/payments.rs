@@ -164,7 +164,8 @@ fn report_unclaimed(world: &mut dyn Scenario) -> Option<()> {
     })
 }
 
-/// The payment has a provisional reference first. Successes then arrive in any order, also of other payments and accounts.
+/// The payment has a provisional reference first. Successes then arrive in any order, also of other payments and
+/// accounts.
 fn pay_on_hosted_page(world: &mut dyn Scenario) -> Option<()> {
     let id = world.order(OrderPhase::Held)?.id;
     if !world.has_version(version::PAYMENT_ACCOUNTS) {

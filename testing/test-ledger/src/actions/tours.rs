@@ -38,7 +38,8 @@ pub fn any_phase(world: &World) -> Option<EventPlan> {
     world.rng.pick(phases).cloned()
 }
 
-/// A copy of a night with a new id. An event becomes the first night of a tour for it, which shards below its version refuse.
+/// A copy of a night with a new id. An event becomes the first night of a tour for it, which shards below its version
+/// refuse.
 fn new_member(world: &mut dyn Scenario) -> Option<EventPlan> {
     (world.plans.len() < PLANS_MAX).then_some(())?;
     let mut night = world.plan()?;

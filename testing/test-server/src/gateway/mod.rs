@@ -1,8 +1,8 @@
-//! A payment provider in memory. Its payments and refunds follow [`payments::model`]; tests script everything else, such as lost answers
-//! and disputes, also in states that no provider would reach.
+//! A payment provider in memory. Its payments and refunds follow [`payments::model`]; tests script everything else,
+//! such as lost answers and disputes, also in states that no provider would reach.
 //!
-//! A test can write the provider's webhooks by hand. The provider enters what they state about refunds into its books, so that the read
-//! which follows finds it (`refunds.rs`).
+//! A test can write the provider's webhooks by hand. The provider enters what they state about refunds into its books,
+//! so that the read which follows finds it (`refunds.rs`).
 
 mod refunds;
 
@@ -33,7 +33,8 @@ pub struct ScriptedGateway {
     pub lists_at: Mutex<Option<Timestamp>>,
     /// The provider is unreachable.
     pub down: Mutex<bool>,
-    /// Answers to the next refund calls, the last one first. Other calls make their refund, or complete it if it is pending.
+    /// Answers to the next refund calls, the last one first. Other calls make their refund, or complete it if it is
+    /// pending.
     pub refunds: Mutex<Vec<GatewayAnswer>>,
     /// Keys and amounts of all calls to refund.
     pub refund_calls: Mutex<Vec<(String, u64)>>,

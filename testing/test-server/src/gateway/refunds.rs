@@ -1,5 +1,5 @@
-//! The refunds of the scripted provider: those that Usher requests, those in its dashboard, and their failures. None of them sends a
-//! webhook.
+//! The refunds of the scripted provider: those that Usher requests, those in its dashboard, and their failures. None of
+//! them sends a webhook.
 
 use std::collections::BTreeMap;
 
@@ -35,8 +35,8 @@ impl ScriptedGateway {
         change(paid_for(&mut payments, order).expect("the order was paid here"))
     }
 
-    /// Answers a refund call as [`Self::refunds`] scripts it. `Accepted` leaves the refund pending. `Refused` makes none, or lets a pending
-    /// one fail. `Unknown` changes nothing.
+    /// Answers a refund call as [`Self::refunds`] scripts it. `Accepted` leaves the refund pending. `Refused` makes
+    /// none, or lets a pending one fail. `Unknown` changes nothing.
     pub(super) fn refund_now(&self, call: &PaymentCall) -> (GatewayAnswer, Option<ProviderRefund>) {
         let known = (call.key.clone(), call.amount.0);
         self.refund_calls.lock().expect("no panics").push(known);
@@ -64,8 +64,9 @@ impl ScriptedGateway {
         payment.with_record(call, answer)
     }
 
-    /// Enters what a test's webhook states: the failure of the refund with its key, or a sum of refunds. The part of the sum that the
-    /// payment lacks becomes one refund in the dashboard. Returns the payment's id if the webhook is about refunds.
+    /// Enters what a test's webhook states: the failure of the refund with its key, or a sum of refunds. The part of
+    /// the sum that the payment lacks becomes one refund in the dashboard. Returns the payment's id if the webhook is
+    /// about refunds.
     pub(super) fn enter(&self, webhook: &SandboxWebhook) -> Option<String> {
         let mut payments = self.payments.lock().expect("no panics");
         if webhook.kind == "refund_failed" {

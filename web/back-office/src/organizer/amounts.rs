@@ -33,8 +33,8 @@ const UNITS: &[(&str, &str)] = &[
     ("₺ tl", "TRY"),
 ];
 
-/// Reads an amount in minor units, with or without the currency's code or sign. `None` if it is no amount, has another unit, as `50p`
-/// and `2k` do, or has more decimals than the currency.
+/// Reads an amount in minor units, with or without the currency's code or sign. `None` if it is no amount, has another
+/// unit, as `50p` and `2k` do, or has more decimals than the currency.
 pub fn read(input: &str, currency: &str) -> Option<u64> {
     let text = input.trim().to_lowercase();
     let code = currency.to_lowercase();
@@ -62,8 +62,8 @@ pub fn whole(input: &str) -> Option<u64> {
 
 /// Reads a number without a unit, as a multiple of its last decimal.
 ///
-/// Of several separators the last one begins the decimals. A single one with three digits behind it separates thousands, unless
-/// `decimals` is three.
+/// Of several separators the last one begins the decimals. A single one with three digits behind it separates
+/// thousands, unless `decimals` is three.
 fn number(text: &str, decimals: usize) -> Option<u64> {
     let text = text.trim();
     let is_space = |letter: char| matches!(letter, ' ' | '\u{a0}' | '\u{202f}' | '\'' | '’');

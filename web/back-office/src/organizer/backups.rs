@@ -79,7 +79,8 @@ async fn render(visitor: &Visitor, refused: Option<FormState>, has_moved: bool) 
     Ok(private_html_with(page.input.status(), &page))
 }
 
-/// A present second place is filled in, so that a change by another admin is noticed, and the keys of a bucket can be replaced.
+/// A present second place is filled in, so that a change by another admin is noticed, and the keys of a bucket can be
+/// replaced.
 fn form_of(place: &BackupPlace) -> FormState {
     let mut input = FormState::default();
     if let Some(bucket) = place.to.strip_prefix("s3://") {

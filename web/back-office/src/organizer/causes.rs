@@ -1,7 +1,7 @@
 //! Translations of the API's causes: faults and notes of hall plans, and refusals of events.
 //!
-//! The matches are exhaustive, so a new cause without a German text does not compile. Refusals without a known cause keep their English
-//! detail, which the pages mark as English.
+//! The matches are exhaustive, so a new cause without a German text does not compile. Refusals without a known cause
+//! keep their English detail, which the pages mark as English.
 
 use std::fmt::Debug;
 

@@ -1,7 +1,7 @@
 //! Charts that the server draws as SVG.
 //!
-//! All coordinates are percentages of the plot, from its top left corner. The style sheet gives the plot its size. Only the shapes are
-//! stretched, so labels keep their size on every screen.
+//! All coordinates are percentages of the plot, from its top left corner. The style sheet gives the plot its size. Only
+//! the shapes are stretched, so labels keep their size on every screen.
 
 use std::fmt::Write;
 

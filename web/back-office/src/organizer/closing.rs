@@ -198,7 +198,8 @@ pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageRe
     Ok(private_html(&page))
 }
 
-/// A till can be closed without a check. After one, or if notes and coins say something else, it closes only with the amounts shown.
+/// A till can be closed without a check. After one, or if notes and coins say something else, it closes only with the
+/// amounts shown.
 pub async fn close(visitor: &Visitor, form: Form) -> PageResult {
     let (currency, action) = (form.get("currency").to_owned(), form.get("action"));
     let (mut input, c) = (FormState::of(&form), ClosingTexts::of(visitor.language));

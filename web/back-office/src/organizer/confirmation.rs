@@ -1,7 +1,7 @@
 //! Confirmation of a review: a form applies only what its page has shown.
 //!
-//! The page keeps a digest of its review in a hidden field (`fields::shown`). The handler builds the review again from the submitted input
-//! and the present state. If the digests differ, it shows the new review instead of applying it.
+//! The page keeps a digest of its review in a hidden field (`fields::shown`). The handler builds the review again from
+//! the submitted input and the present state. If the digests differ, it shows the new review instead of applying it.
 
 use catalogue::text;
 use serde::Serialize;

@@ -1,4 +1,5 @@
-//! `/organizer/events/{id}/correct`: prices, limits, seats that are for sale, and the begin of the sale of a published event.
+//! `/organizer/events/{id}/correct`: prices, limits, seats that are for sale, and the begin of the sale of a published
+//! event.
 //!
 //! The page first shows old and new side by side, and changes the event with a second click.
 
@@ -205,8 +206,8 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
 #[derive(Serialize)]
 struct Difference {
     request: ChangeRequest,
-    /// Seats that are not for sale any more, and those that are again. All others stay as they are, also seats that a customer has and
-    /// that are blocked when they become free.
+    /// Seats that are not for sale any more, and those that are again. All others stay as they are, also seats that a
+    /// customer has and that are blocked when they become free.
     blocked: Vec<String>,
     released: Vec<String>,
     words: Vec<String>,

@@ -1,5 +1,5 @@
-//! A form's field of one line, with its label and its error. It is a template of its own, because askama copies a macro's code to
-//! every call.
+//! A form's field of one line, with its label and its error. It is a template of its own, because askama copies a
+//! macro's code to every call.
 
 use askama::Template;
 

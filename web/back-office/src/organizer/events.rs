@@ -1,4 +1,5 @@
-//! Entry to the back office, and the words for an event that several pages share. People without the role learn what is missing.
+//! Entry to the back office, and the words for an event that several pages share. People without the role learn what is
+//! missing.
 
 use api_types::client::calls;
 use api_types::events::{CountsView, SaleState};

@@ -1,4 +1,5 @@
-//! `/organizer/orders/{id}/exchange`: the new date and ticket types of an exchange. The page for moves continues with seats and price.
+//! `/organizer/orders/{id}/exchange`: the new date and ticket types of an exchange. The page for moves continues with
+//! seats and price.
 
 use api_types::client::calls;
 use api_types::events::{EventView, ListQuery};
@@ -112,7 +113,8 @@ impl ExchangePage {
             .collect()
     }
 
-    /// The number of each ticket's new type at the chosen date; empty for a ticket that needs none. Refuses the other choices.
+    /// The number of each ticket's new type at the chosen date; empty for a ticket that needs none. Refuses the other
+    /// choices.
     fn type_numbers(&mut self, present: &FormState) -> Vec<String> {
         let is_same_date = present.is("event", &self.event.event_id);
         let mut numbers = vec![String::new(); self.tickets.len()];

@@ -57,7 +57,8 @@ pub fn show(input: &mut FormState, name: &str, venue: &str, about: &Map<String, 
     holder_rules::show(input, about, zone);
 }
 
-/// Reads the form of a draft whose `about` is `known`. Times that were not edited follow the start. Errors are noted at their fields.
+/// Reads the form of a draft whose `about` is `known`. Times that were not edited follow the start. Errors are noted at
+/// their fields.
 pub fn read_draft(o: &OrganizerTexts, input: &mut FormState, known: &Value, now: Timestamp) -> Facts {
     let shown = input.clone();
     let moved = moved_times(input, known).unwrap_or_default();
@@ -74,7 +75,8 @@ pub fn read_draft(o: &OrganizerTexts, input: &mut FormState, known: &Value, now:
             )
         });
     }
-    // If the form is shown again, these fields still have to count as unedited. Only a refused time is shown as it has moved.
+    // If the form is shown again, these fields still have to count as unedited. Only a refused time is shown as it has
+    // moved.
     for (field, _) in moved {
         if !input.has_error(field) || input.has_error("starts") {
             input.set(field, shown.get(field));
@@ -83,8 +85,8 @@ pub fn read_draft(o: &OrganizerTexts, input: &mut FormState, known: &Value, now:
     facts
 }
 
-/// The new local times of the fields that were not edited. As at a published event, they keep their distance to a start that
-/// moves to another day or passes one of them. `None` if they stay.
+/// The new local times of the fields that were not edited. As at a published event, they keep their distance to a start
+/// that moves to another day or passes one of them. `None` if they stay.
 fn moved_times(input: &FormState, known: &Value) -> Option<Vec<(&'static str, DateTime)>> {
     let zone = known["time_zone"].as_str().unwrap_or_default();
     let stored = |at: &Value| to_field(at.as_str(), zone).parse::<DateTime>().ok();
@@ -168,8 +170,8 @@ fn read_fields(o: &OrganizerTexts, input: &mut FormState, now: Timestamp, is_new
     }
 }
 
-/// Reads the form of a published event whose `about` is `known`. Times that were not edited are left out, so that the API moves them
-/// with the beginning, and so that they keep the seconds that the fields do not show.
+/// Reads the form of a published event whose `about` is `known`. Times that were not edited are left out, so that the
+/// API moves them with the beginning, and so that they keep the seconds that the fields do not show.
 pub fn read_changes(o: &OrganizerTexts, input: &mut FormState, known: &Value, now: Timestamp) -> Facts {
     let zone = known["time_zone"].as_str().unwrap_or_default();
     let is_as_shown = |field: &str, at: &Value| input.is(field, &to_field(at.as_str(), zone));

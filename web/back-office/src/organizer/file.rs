@@ -25,7 +25,8 @@ pub struct FileForm {
 }
 
 impl FileForm {
-    /// Reads the form of a request, after the checks of [`Visitor::admit_file`]. `None` if it has more than a file of the rule's size.
+    /// Reads the form of a request, after the checks of [`Visitor::admit_file`]. `None` if it has more than a file of
+    /// the rule's size.
     pub async fn receive(
         visitor: &Visitor,
         mut request: Request,

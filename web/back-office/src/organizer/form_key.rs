@@ -1,7 +1,8 @@
 //! Idempotency keys of forms that create something.
 //!
-//! The browser's back button loads a private page again, so a key that is chosen on each load would create a duplicate. The key is
-//! therefore part of the page's URL. The same input then finds what it has created, and other input needs a second confirmation.
+//! The browser's back button loads a private page again, so a key that is chosen on each load would create a duplicate.
+//! The key is therefore part of the page's URL. The same input then finds what it has created, and other input needs a
+//! second confirmation.
 
 use api_types::problem::Code;
 use web::shop::{Failure, Refusal, Visitor};
@@ -13,7 +14,8 @@ use crate::texts::OrganizerTexts;
 const FIELD: &str = "key";
 /// A URL with an older key is a bookmark, and opens a new form. The API binds a key for 24 hours.
 const LIFETIME_MS: u64 = 12 * 3_600_000;
-/// A key in a URL has this many hexadecimal digits. The first ones are the time of its creation, and the rest is random.
+/// A key in a URL has this many hexadecimal digits. The first ones are the time of its creation, and the rest is
+/// random.
 const DIGITS: usize = 32;
 const TIME_DIGITS: usize = 12;
 
@@ -54,7 +56,8 @@ pub fn of_input(visitor: &Visitor, input: &FormState) -> String {
     }
 }
 
-/// The field and the reason for [`FormState::refuse`], if the key has already created something else. `fields::summary` shows it.
+/// The field and the reason for [`FormState::refuse`], if the key has already created something else. `fields::summary`
+/// shows it.
 pub fn explain(visitor: &Visitor, refusal: &Refusal) -> Option<(&'static str, &'static str)> {
     let why = OrganizerTexts::of(visitor.language).sent_before;
     refusal.is(Code::IDEMPOTENCY_KEY_REUSED).then_some((FIELD, why))

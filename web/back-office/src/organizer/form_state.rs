@@ -80,8 +80,8 @@ impl FormState {
         names.any(|name| !self.text(name).is_empty() || self.has_error(name))
     }
 
-    /// Sends a change unless a field has an error. If the API refuses it, `explain` returns the field and the reason to show there.
-    /// `None` means that the form has errors, and is to be shown again.
+    /// Sends a change unless a field has an error. If the API refuses it, `explain` returns the field and the reason to
+    /// show there. `None` means that the form has errors, and is to be shown again.
     ///
     /// # Errors
     /// A refusal that is about no field.

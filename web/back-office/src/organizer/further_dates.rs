@@ -83,8 +83,8 @@ pub fn show(input: &mut FormState, further: &FurtherDates, zone: &str) {
     }
 }
 
-/// The time in a field for the day and one for the time of day, which defaults to `usual_time`. `None` if both are empty, or one is
-/// refused.
+/// The time in a field for the day and one for the time of day, which defaults to `usual_time`. `None` if both are
+/// empty, or one is refused.
 pub fn read_start(
     o: &OrganizerTexts,
     input: &mut FormState,

@@ -1,9 +1,10 @@
 //! Text format of held-back seats: `Stalls 3: 1-10, 12`, with one row per line.
 //!
-//! A row without numbers means all of its seats, and a block without a row all of its rows. In a hall with one block, its name can be
-//! left out.
+//! A row without numbers means all of its seats, and a block without a row all of its rows. In a hall with one block,
+//! its name can be left out.
 //!
-//! Rows and chairs are indexed, so the work grows with the sum of hall and text. A seat that is named many times counts once.
+//! Rows and chairs are indexed, so the work grows with the sum of hall and text. A seat that is named many times counts
+//! once.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;

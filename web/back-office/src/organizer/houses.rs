@@ -1,4 +1,5 @@
-//! Selection of the current house. An organizer with several houses chooses one at `/organizer`, and a cookie keeps the choice.
+//! Selection of the current house. An organizer with several houses chooses one at `/organizer`, and a cookie keeps the
+//! choice.
 
 use api_types::client::calls;
 use api_types::houses::{HouseView, ShowQuery};

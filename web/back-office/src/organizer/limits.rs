@@ -29,8 +29,8 @@ pub fn default_of(event: &Map<String, Value>) -> u64 {
     }
 }
 
-/// Gives a draft that is about to get a waiting room the default for it, unless the organizer has chosen another limit per person, or a limit per
-/// order that would be out of reach.
+/// Gives a draft that is about to get a waiting room the default for it, unless the organizer has chosen another limit
+/// per person, or a limit per order that would be out of reach.
 pub fn lower_default(event: &mut Map<String, Value>) {
     let number = |name: &str| event.get(name).and_then(Value::as_u64);
     let per_order = number("max_per_order").filter(|it| *it != TICKETS);

@@ -77,7 +77,8 @@ pub fn areas(event: &EventView, now: Timestamp) -> Vec<AreaOffer<'_>> {
     offers
 }
 
-/// The categories and the areas but donations, for forms in which the clerk chooses one. `sections` selects an area's tiers.
+/// The categories and the areas but donations, for forms in which the clerk chooses one. `sections` selects an area's
+/// tiers.
 pub fn choices<'a>(
     event: &'a EventView,
     now: Timestamp,
@@ -95,7 +96,8 @@ pub fn choices<'a>(
     all
 }
 
-/// The event as the list of a move shows it: of each area for tickets, the tier for `count` of them as an ordinary standing section.
+/// The event as the list of a move shows it: of each area for tickets, the tier for `count` of them as an ordinary
+/// standing section.
 pub fn for_moves(event: &EventView, now: Timestamp, count: usize) -> EventView {
     let offers = areas(event, now);
     let tickets = offers.iter().filter(|it| !it.area.is_extra());

@@ -399,8 +399,8 @@ async fn write(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     Ok(invalid_form(&page))
 }
 
-/// The new name of each ticket, or `None` where it stays. Rows of removed tickets follow the others, and are ignored. The result is
-/// `None` if the form's rows are not these tickets.
+/// The new name of each ticket, or `None` where it stays. Rows of removed tickets follow the others, and are ignored.
+/// The result is `None` if the form's rows are not these tickets.
 fn changed_names(form: &Form, tickets: &[TicketLine]) -> Option<Vec<Option<String>>> {
     let names = tickets.iter().enumerate().map(|(at, ticket)| {
         let name = form.get(&name_field(at)).trim();

@@ -1,4 +1,5 @@
-//! The money on an order's page: debts with their payout, disputes, holds, and the limits for refunds of amounts and credit.
+//! The money on an order's page: debts with their payout, disputes, holds, and the limits for refunds of amounts and
+//! credit.
 
 use api_types::client::calls;
 use api_types::debts::{HoldReason, PayoutRequest, RefundHoldView};

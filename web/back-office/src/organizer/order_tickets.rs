@@ -27,7 +27,8 @@ pub struct TicketLine {
 }
 
 impl TicketLine {
-    /// Identifies the ticket's row in a form. A seat does so also across a payment or a split, which change [`Self::id`].
+    /// Identifies the ticket's row in a form. A seat does so also across a payment or a split, which change
+    /// [`Self::id`].
     pub fn row_id(&self) -> &str {
         match self.plate.place {
             Some(_) => &self.place,

@@ -46,7 +46,8 @@ impl Detail {
     }
 }
 
-/// Reads the owner that the route names: `/organizer/drafts/{id}/…`, `/organizer/events/{id}/…` or `/organizer/house/…`.
+/// Reads the owner that the route names: `/organizer/drafts/{id}/…`, `/organizer/events/{id}/…` or
+/// `/organizer/house/…`.
 impl FromRequestParts<()> for Owner {
     type Rejection = Failure;
 

@@ -1,4 +1,5 @@
-//! The offer of a passkey on the home page of an admin who has none. Until then, their mailbox is enough to change the bank account.
+//! The offer of a passkey on the home page of an admin who has none. Until then, their mailbox is enough to change the
+//! bank account.
 
 use api_types::client::calls;
 use api_types::houses::HouseView;

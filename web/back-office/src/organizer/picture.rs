@@ -1,5 +1,5 @@
-//! `/organizer/drafts/{id}/picture` and `/organizer/events/{id}/picture`: the picture that buyers see beside the event. And
-//! `/organizer/house/logo`, beside the name of the house.
+//! `/organizer/drafts/{id}/picture` and `/organizer/events/{id}/picture`: the picture that buyers see beside the event.
+//! And `/organizer/house/logo`, beside the name of the house.
 
 use api::bodies::BodyRule;
 use api_types::client::calls;

@@ -30,8 +30,8 @@ pub fn field(value: u64) -> String {
     format!("piece-{value}")
 }
 
-/// Their sum, if the form has any. It becomes the field `counted` if `overwrites` is set, or if that is empty or has the previous sum,
-/// which the hidden field `added` keeps. An amount that the clerk has typed stays.
+/// Their sum, if the form has any. It becomes the field `counted` if `overwrites` is set, or if that is empty or has
+/// the previous sum, which the hidden field `added` keeps. An amount that the clerk has typed stays.
 pub fn take_sum(input: &mut FormState, currency: &str, overwrites: bool, why: &str) -> Option<u64> {
     let is_counted = VALUES.into_iter().any(|it| !input.text(&field(it)).is_empty());
     let sum = add_up(input, why);

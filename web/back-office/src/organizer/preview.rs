@@ -1,5 +1,5 @@
-//! `/organizer/drafts/{id}/preview`: the event as buyers will see it, what looks like a mistake, links to all settings, and the
-//! button that publishes it.
+//! `/organizer/drafts/{id}/preview`: the event as buyers will see it, what looks like a mistake, links to all settings,
+//! and the button that publishes it.
 
 use std::ops::Deref;
 

@@ -1,5 +1,5 @@
-//! `/organizer/orders/{id}/tickets.pdf` and `/organizer/orders/{id}/roll`: tickets that the box office prints, on paper and on rolls of
-//! 80 mm. `with` names further orders of the same sale.
+//! `/organizer/orders/{id}/tickets.pdf` and `/organizer/orders/{id}/roll`: tickets that the box office prints, on paper
+//! and on rolls of 80 mm. `with` names further orders of the same sale.
 
 use api_types::client::calls;
 use api_types::orders::SeatView;
@@ -108,7 +108,8 @@ async fn read_order(visitor: &Visitor, id: &str) -> Result<PrintedOrder, Failure
     })
 }
 
-/// Removes the seat of a ticket from `seats`. Standing places are grouped by price there, so they are not in the order of the tickets.
+/// Removes the seat of a ticket from `seats`. Standing places are grouped by price there, so they are not in the order
+/// of the tickets.
 fn take_seat<'a>(seats: &mut Vec<&'a SeatView>, ticket: &TicketView) -> Option<&'a SeatView> {
     let at = seats.iter().position(|seat| {
         seat.section() == ticket.section

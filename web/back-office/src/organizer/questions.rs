@@ -147,7 +147,8 @@ fn type_names(owner: &Owner) -> Vec<String> {
     }
 }
 
-/// The field and the value of a checkbox for each of these areas or ticket types. `start` begins the fields of one question.
+/// The field and the value of a checkbox for each of these areas or ticket types. `start` begins the fields of one
+/// question.
 fn checkboxes<'a>(start: &str, names: &'a [String]) -> Vec<(String, &'a String)> {
     (0..).map(|at: usize| format!("{start}_{at}")).zip(names).collect()
 }

@@ -1,4 +1,5 @@
-//! Confirmation of a refund: of tickets, of an amount or of credit. It shows what goes where, as the API has checked it.
+//! Confirmation of a refund: of tickets, of an amount or of credit. It shows what goes where, as the API has checked
+//! it.
 
 use api_types::client::calls;
 use api_types::orders::{
@@ -59,7 +60,8 @@ struct Summary {
     pay_out: String,
     /// Its sum, in minor units.
     due: u64,
-    /// Whether all of it goes back by bank transfer. It then becomes a debt by default, so that a payout file can pay it.
+    /// Whether all of it goes back by bank transfer. It then becomes a debt by default, so that a payout file can pay
+    /// it.
     is_transfer: bool,
     /// Sentences about the other parts.
     others: Vec<String>,
@@ -230,7 +232,8 @@ pub async fn act(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
         return ask(visitor, &draft, FormState::of(form), "").await;
     };
     let mut state = FormState::of(form);
-    // The check refuses a repetition, whose tickets or money are gone. The request below answers that and every other refusal.
+    // The check refuses a repetition, whose tickets or money are gone. The request below answers that and every other
+    // refusal.
     if confirmation::was_shown(&state)
         && draft.tickets.len() == form.all("ticket").count()
         && let Ok(Ok(summary)) = draft.check(visitor).await

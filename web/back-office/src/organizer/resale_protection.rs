@@ -21,8 +21,8 @@ pub fn show(input: &mut FormState, about: &Map<String, Value>) {
     }
 }
 
-/// Whether a checkbox counts as ticked. Some follow a protection that was just changed. The form keeps them as they were sent, so that
-/// nothing of a refused change remains when the organizer takes it back.
+/// Whether a checkbox counts as ticked. Some follow a protection that was just changed. The form keeps them as they
+/// were sent, so that nothing of a refused change remains when the organizer takes it back.
 pub fn is_ticked(input: &FormState, field: &str) -> bool {
     match (input.is("protect_before", "1"), input.is("protect", "1")) {
         (false, true) if IMPLIED.contains(&field) && !input.is("law", "US") => true,
@@ -46,7 +46,8 @@ pub fn check(o: &OrganizerTexts, input: &mut FormState) {
     }
 }
 
-/// Makes the question for the name in a protected draft a required one for all tickets. The API would take any other for a conflict.
+/// Makes the question for the name in a protected draft a required one for all tickets. The API would take any other
+/// for a conflict.
 pub fn require_names(about: &mut Map<String, Value>) {
     if !is_on(about) {
         return;

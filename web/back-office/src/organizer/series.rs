@@ -32,7 +32,8 @@ pub fn empty_form(shop: &Shop, event: &EventView, nights: &[&EventSummary]) -> F
     let has_begun = starts_at.is_some_and(|at| at <= shop.now());
     let mut input = FormState::default();
     input.set("key", shop.new_key());
-    // A single event with a sale phase is a tour too. Neither its copy nor that of a past tour should share the purchase limit.
+    // A single event with a sale phase is a tour too. Neither its copy nor that of a past tour should share the
+    // purchase limit.
     let is_upcoming = |night: &&EventSummary| {
         night.starts_at.as_deref().and_then(text::parse_time) > Some(shop.now()) && night.sale() != SaleState::Cancelled
     };

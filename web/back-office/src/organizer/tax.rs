@@ -1,4 +1,5 @@
-//! `/organizer/house/tax`, `/organizer/drafts/{id}/tax` and `/organizer/events/{id}/tax`: the seller and the tax rates that receipts and invoices state.
+//! `/organizer/house/tax`, `/organizer/drafts/{id}/tax` and `/organizer/events/{id}/tax`: the seller and the tax rates
+//! that receipts and invoices state.
 
 use api_types::client::calls;
 use api_types::receipts::Tax;

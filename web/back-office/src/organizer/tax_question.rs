@@ -21,8 +21,8 @@ pub async fn is_open(caller: &Caller, draft: &Draft, event: &EventView) -> Resul
     Ok(!has_decided(&houses::own(&draft.publisher(caller)).await?))
 }
 
-/// Whether a change that gives a free event its first price has to wait for an answer. The house's own rate is no answer here, because
-/// it does not reach published events.
+/// Whether a change that gives a free event its first price has to wait for an answer. The house's own rate is no
+/// answer here, because it does not reach published events.
 pub async fn is_open_for_change(caller: &Caller, event: &EventView, change: &ChangeRequest) -> Result<bool, Refusal> {
     if has_price(event) || !sets_price(change) {
         return Ok(false);

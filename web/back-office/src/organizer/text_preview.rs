@@ -1,5 +1,5 @@
-//! `/organizer/preview`: a field of any form as rendered Markdown. The form's button opens it in another tab, so that nothing is saved or
-//! lost.
+//! `/organizer/preview`: a field of any form as rendered Markdown. The form's button opens it in another tab, so that
+//! nothing is saved or lost.
 
 use askama::Template;
 use web::shop::{Failure, Form, Frame, PageResult, Visitor, private_html, redirect};

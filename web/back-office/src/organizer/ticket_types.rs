@@ -62,8 +62,8 @@ struct PriceField {
     excluded: String,
 }
 
-/// The name of each category with its first section, the best one first. Without a hall plan, each section is a category. Areas are
-/// left out, because they list their own prices.
+/// The name of each category with its first section, the best one first. Without a hall plan, each section is a
+/// category. Areas are left out, because they list their own prices.
 fn categories(event: &EventView) -> Vec<(&String, &SectionView)> {
     let sections = zones(event).into_values().flatten().filter(|it| it.area.is_none());
     let named = sections.map(|it| (it.category_name.as_ref().unwrap_or(&it.name), it));

@@ -1,6 +1,7 @@
 //! Form fields for the conditions of a draft's ticket types, shown beside its prices.
 //!
-//! The form names the categories in which a type is not sold, so that a new category or type starts without a condition.
+//! The form names the categories in which a type is not sold, so that a new category or type starts without a
+//! condition.
 
 use serde_json::{Map, Value, json};
 

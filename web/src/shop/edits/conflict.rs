@@ -1,4 +1,5 @@
-//! The page with both values of each field that two people have changed. It keeps all other entries in hidden fields, except passwords.
+//! The page with both values of each field that two people have changed. It keeps all other entries in hidden fields,
+//! except passwords.
 
 use askama::Template;
 use axum::response::Response;

@@ -38,7 +38,8 @@ pub enum Kind {
     Checkbox,
 }
 
-/// The place of the form with `data-edit` in a page, without its end tag. Templates escape `<` and `"` in texts and values.
+/// The place of the form with `data-edit` in a page, without its end tag. Templates escape `<` and `"` in texts and
+/// values.
 pub fn find(html: &str) -> Option<Range<usize>> {
     let at = html.find(" data-edit=\"")?;
     Some(html[..at].rfind("<form")?..at + html[at..].find("</form>")?)

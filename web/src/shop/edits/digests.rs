@@ -1,6 +1,7 @@
 //! Values of a form's fields, and the digests by which a page carries them.
 //!
-//! An empty value equals an absent one. Spaces around a value and the kind of its line ends do not count, because browsers change them.
+//! An empty value equals an absent one. Spaces around a value and the kind of its line ends do not count, because
+//! browsers change them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -38,7 +39,8 @@ pub fn of_field(values: Option<&Vec<String>>) -> Option<BTreeSet<String>> {
     (!digests.is_empty()).then_some(digests)
 }
 
-/// Whether two entries mean the same. A form that is sent twice meets its own amounts as the page writes them: `70,5` as `70.50`.
+/// Whether two entries mean the same. A form that is sent twice meets its own amounts as the page writes them: `70,5`
+/// as `70.50`.
 pub fn is_same(one: &str, other: &str) -> bool {
     let plain = |text: &str| {
         let text = text.trim().replace('\r', "");

@@ -1,8 +1,8 @@
 //! Rows of a form, which are numbered by their position and merged by their ids.
 //!
-//! The attribute `data-lists` names the fields of each list, as in `id_# text_# areas_#_*; day-# starts-#`. `#` is the number of the
-//! row, and `*` any other part of a name. The first field is the row's id. If users can edit that field, a row whose id has changed
-//! at the same position is still the same row.
+//! The attribute `data-lists` names the fields of each list, as in `id_# text_# areas_#_*; day-# starts-#`. `#` is the
+//! number of the row, and `*` any other part of a name. The first field is the row's id. If users can edit that field,
+//! a row whose id has changed at the same position is still the same row.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -94,8 +94,9 @@ impl<'a> List<'a> {
         rows
     }
 
-    /// Gives the rows in `shown` and `values` the numbers that they have in `stored`, whose digests are `present`. New rows follow the
-    /// stored ones. So does a row that was edited here and removed there: the result has the names of its edited fields.
+    /// Gives the rows in `shown` and `values` the numbers that they have in `stored`, whose digests are `present`. New
+    /// rows follow the stored ones. So does a row that was edited here and removed there: the result has the names of
+    /// its edited fields.
     pub fn align(&self, shown: &mut Digests, values: &mut Values, stored: &EditForm, present: &Digests) -> Vec<String> {
         let (shown_ids, mut unmatched) = (self.ids(shown), self.ids(present));
         if shown_ids == unmatched {

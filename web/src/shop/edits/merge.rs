@@ -1,7 +1,7 @@
 //! Three-way merge of a form's fields.
 //!
-//! The attribute `data-groups` names fields that only make sense together, as in `starts doors; venue address`. If both sides have
-//! changed a group, each of its differences is a conflict.
+//! The attribute `data-groups` names fields that only make sense together, as in `starts doors; venue address`. If both
+//! sides have changed a group, each of its differences is a conflict.
 
 use super::controls::{EditForm, Kind};
 use super::digests::{self, Digests, Values, first, is_same};

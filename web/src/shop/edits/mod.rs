@@ -7,14 +7,15 @@
 //!                                                    └─► the form's handler ─► version outdated: from the start
 //! ```
 //!
-//! Values are read from the rendered HTML, so a handler gets a form that looks as if it had been opened a moment ago. A submission
-//! without `shown_fields` reaches it unchanged.
+//! Values are read from the rendered HTML, so a handler gets a form that looks as if it had been opened a moment ago. A
+//! submission without `shown_fields` reaches it unchanged.
 //!
-//! A page has at most one such form, whose `action` is the address that shows it. Its attribute `data-edit` holds the version of the
-//! stored values, which the handler gets as [`Form::expected_version`]. [`lists`] explains `data-lists`, and
-//! [`merge`] `data-groups`.
+//! A page has at most one such form, whose `action` is the address that shows it. Its attribute `data-edit` holds the
+//! version of the stored values, which the handler gets as [`Form::expected_version`]. [`lists`] explains `data-lists`,
+//! and [`merge`] `data-groups`.
 //!
-//! A hidden field gets its present value. With `data-unmerged` it keeps the submitted one, as an idempotency key has to.
+//! A hidden field gets its present value. With `data-unmerged` it keeps the submitted one, as an idempotency key has
+//! to.
 //!
 //! Refusing every outdated form would stop people who edit different fields, and a comparison in each handler could be
 //! forgotten. Two edits of one long text are a conflict. An order's answers, names and pro forma invoices and an entry

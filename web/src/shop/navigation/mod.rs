@@ -1,5 +1,5 @@
-//! Menu, tabs and dated heading of the back office. They follow from [`table`], the request's path and the visitor's rights, so
-//! pages do not describe them.
+//! Menu, tabs and dated heading of the back office. They follow from [`table`], the request's path and the visitor's
+//! rights, so pages do not describe them.
 //!
 //! Rights and names come from the node's replica, and only decide which links are shown. Calls to the API would add two
 //! requests to every page, and be shed under load, when an organizer needs the button that pauses the sale. The phone's

@@ -120,7 +120,8 @@ pub const EVENT: &[Section] = &[
     ]),
 ];
 
-/// The pages below `/organizer/events/{id}` that concern all nights. For a tour of several nights, these tabs replace the event's.
+/// The pages below `/organizer/events/{id}` that concern all nights. For a tour of several nights, these tabs replace
+/// the event's.
 #[rustfmt::skip]
 pub const TOUR: &[Section] = &[
     Section(|n| n.overview, &[page("/tour", |n| n.overview, &[])]),

@@ -168,7 +168,8 @@ pub async fn sign_out(caller: &Caller) -> Result<(), Refusal> {
     }
 }
 
-/// Ends the session of a part of the site to which the page does not belong. After signing out, other people may use this browser.
+/// Ends the session of a part of the site to which the page does not belong. After signing out, other people may use
+/// this browser.
 pub async fn end_other(visitor: &Visitor, headers: &HeaderMap, site_part: SitePart) -> Result<(), Failure> {
     let (cookies, now) = (visitor.shop.cookies(), visitor.shop.now());
     let other = session::read(cookies, visitor.caller(), headers, now, site_part);

@@ -49,7 +49,8 @@ struct Step {
 }
 
 impl BallotResult {
-    /// `None` unless the room is a ballot that has been drawn, and for winners from the opening on. `position` is markup.
+    /// `None` unless the room is a ballot that has been drawn, and for winners from the opening on. `position` is
+    /// markup.
     pub async fn of(
         visitor: &Visitor,
         room: &Room,

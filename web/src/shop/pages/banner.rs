@@ -83,7 +83,8 @@ impl Banner {
     }
 }
 
-/// The class with the colours of the band around an event's picture: ink for an uploaded one, or else the poster's own ground.
+/// The class with the colours of the band around an event's picture: ink for an uploaded one, or else the poster's own
+/// ground.
 pub(super) fn ground(event_id: &str, picture: Option<&str>) -> String {
     match picture {
         Some(_) => "ink".to_owned(),

@@ -1,4 +1,5 @@
-//! The buyer's name at checkout. It is saved in the profile, which the box office searches, so later checkouts do not ask again.
+//! The buyer's name at checkout. It is saved in the profile, which the box office searches, so later checkouts do not
+//! ask again.
 
 use api_types::accounts::ProfileChange;
 use api_types::client::calls;

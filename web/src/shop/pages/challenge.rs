@@ -1,5 +1,5 @@
-//! The page that lets a visitor's browser solve a challenge of the API, or a service recognize the visitor, and then sends the
-//! visitor's form again. Without scripts the visitor waits a minute instead.
+//! The page that lets a visitor's browser solve a challenge of the API, or a service recognize the visitor, and then
+//! sends the visitor's form again. Without scripts the visitor waits a minute instead.
 
 use api_types::problem::Code;
 use askama::Template;

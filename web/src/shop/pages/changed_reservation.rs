@@ -10,9 +10,11 @@ use sale::tickets::words::order_name;
 use super::LONGEST_PAGE;
 use crate::shop::{Caller, Refusal, redirect};
 
-/// Leads to the buyer's other order with the number of `id`. A failure is only logged, because most ended orders have no successor.
+/// Leads to the buyer's other order with the number of `id`. A failure is only logged, because most ended orders have
+/// no successor.
 ///
-/// With `is_expired`, it leads only to a renewal that has not expired too, so that two expired orders never lead to each other.
+/// With `is_expired`, it leads only to a renewal that has not expired too, so that two expired orders never lead to
+/// each other.
 pub async fn redirection(caller: &Caller, id: &str, is_expired: bool) -> Option<Response> {
     match successor(caller, id, is_expired).await {
         Ok(found) => found.map(|id| redirect(&format!("/o/{id}?changed=true"))),

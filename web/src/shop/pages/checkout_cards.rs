@@ -23,7 +23,8 @@ pub struct Card {
     pub fields: Vec<Field>,
 }
 
-/// Moves the fields of the single `tickets` from `holders` into their cards. Equal tickets without questions share a card.
+/// Moves the fields of the single `tickets` from `holders` into their cards. Equal tickets without questions share a
+/// card.
 pub fn cards(language: Language, event: &EventView, tickets: &[SeatView], holders: Option<&mut Holders>) -> Vec<Card> {
     let (t, h) = (PageTexts::of(language), HolderTexts::of(language));
     let mut own = holders.map_or(Vec::new(), |it| {

@@ -91,8 +91,8 @@ impl Offer {
         Self::valid(visitor, &order.event_id, code).await
     }
 
-    /// The code for a reservation that follows the `held` order, or one that has ended. That order's code comes first, and a removed code
-    /// stays removed, unless the visitor has entered a code since.
+    /// The code for a reservation that follows the `held` order, or one that has ended. That order's code comes first,
+    /// and a removed code stays removed, unless the visitor has entered a code since.
     pub async fn for_reservation(
         visitor: &Visitor,
         headers: &HeaderMap,
@@ -157,7 +157,8 @@ impl Offer {
         self.terms.left_for_caller.unwrap_or(self.terms.left)
     }
 
-    /// Whether no ticket is left for the visitor. Tickets of the `held` order become available again when it is replaced.
+    /// Whether no ticket is left for the visitor. Tickets of the `held` order become available again when it is
+    /// replaced.
     pub fn is_used_up(&self, held: Option<&OrderView>) -> bool {
         self.left() == 0 && held.is_none_or(|order| order.voucher.is_none())
     }

@@ -1,6 +1,8 @@
-//! The order that a visitor has reserved in this browser and not paid yet. Choosing again changes it instead of making a second one.
+//! The order that a visitor has reserved in this browser and not paid yet. Choosing again changes it instead of making
+//! a second one.
 //!
-//! A cookie for each event names the order, its seats and the buyer's entries. Whether the order is still held comes from the API.
+//! A cookie for each event names the order, its seats and the buyer's entries. Whether the order is still held comes
+//! from the API.
 
 use api_types::client::calls;
 use api_types::history::OrderSummary;
@@ -31,7 +33,8 @@ pub struct CurrentOrder {
     pub wish: Option<Wish>,
     /// Ids of seats that the shop has found before and the visitor did not keep, the latest ones last.
     pub seen: Vec<String>,
-    /// The promo code that the order had when the visitor entered another one outside the checkout, or an empty text if it had none.
+    /// The promo code that the order had when the visitor entered another one outside the checkout, or an empty text if
+    /// it had none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub outdated_code: Option<String>,
     /// Read them with [`Self::entries_of`].
@@ -73,7 +76,8 @@ impl CurrentOrder {
         response.headers_mut().extend(cookie);
     }
 
-    /// If the cookie would be too large, it loses the seats first, and then the list of tickets. Promo code and total always stay.
+    /// If the cookie would be too large, it loses the seats first, and then the list of tickets. Promo code and total
+    /// always stay.
     pub fn cookie(&self, shop: &Shop, event: &str) -> Option<HeaderValue> {
         let with = |entries: Option<Entries>| {
             let shorter = Self {

@@ -1,8 +1,8 @@
 //! A buyer's entries for an event, which outlive the order.
 //!
-//! The cookie of the current order has its quantities, ticket types and promo code, for one session. Names, answers and the billing
-//! address stay in the people's store under the order's id. `seats/successor.rs` applies all of them to the next order, and records the
-//! differences, which the checkout names.
+//! The cookie of the current order has its quantities, ticket types and promo code, for one session. Names, answers and
+//! the billing address stay in the people's store under the order's id. `seats/successor.rs` applies all of them to the
+//! next order, and records the differences, which the checkout names.
 //!
 //! The entries apply for a day. A replicated record would follow the buyer to another browser, but every reservation
 //! would write to the system group. Names are not in the cookie, because they can exceed it and an erasure would not
@@ -97,8 +97,8 @@ fn tickets(lines: &[Line]) -> Vec<(&str, &str)> {
 
 /// One entry for each ticket, in the sequence of the order's answers.
 ///
-/// An order's view counts equal places of a section together, so its sequence can differ from the one by which answers and ticket types
-/// are stored. Without `answers`, the view's sequence is kept.
+/// An order's view counts equal places of a section together, so its sequence can differ from the one by which answers
+/// and ticket types are stored. Without `answers`, the view's sequence is kept.
 pub fn single_tickets(order: &OrderView, answers: &[TicketAnswers]) -> Vec<SeatView> {
     let mut left: Vec<&SeatView> = order.seat_of_each_ticket().collect();
     let (mut tickets, mut answers) = (Vec::new(), answers.iter());
@@ -172,7 +172,8 @@ impl Entries {
         tickets(&self.lines)
     }
 
-    /// The present entries of a held order. The `known` ones contribute their sequence, and the differences that still apply.
+    /// The present entries of a held order. The `known` ones contribute their sequence, and the differences that still
+    /// apply.
     pub fn of_order(visitor: &Visitor, event: &EventView, order: &OrderView, known: Option<Self>) -> Self {
         let code = order.voucher.as_ref().map_or("", |used| &used.code);
         let mut entries = Self::new(visitor, &order.seats, code);
@@ -213,7 +214,8 @@ impl Entries {
         }
     }
 
-    /// The entries after the checkout's form has changed the order. Its ticket `types` are in the sequence of the answers.
+    /// The entries after the checkout's form has changed the order. Its ticket `types` are in the sequence of the
+    /// answers.
     pub fn changed_to(&self, order: &OrderView, types: Vec<String>) -> Self {
         let mut seats = single_tickets(order, &[]);
         let has_types = !types.is_empty();

@@ -120,7 +120,8 @@ pub enum Action {
         /// Whether the button joins at once, because there is nothing to enter or to read first.
         joins: bool,
     },
-    /// Nothing is free, and people can wait for what becomes free: what is said, the path, the button's text and an explanation.
+    /// Nothing is free, and people can wait for what becomes free: what is said, the path, the button's text and an
+    /// explanation.
     Wait(&'static str, String, &'static str, &'static str),
     None(ProblemText),
 }

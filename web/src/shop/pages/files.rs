@@ -1,5 +1,5 @@
-//! `/o/{order}/tickets.pdf`, `event.ics`, and `receipt` and `pro-forma` as `.pdf` and `.xml`: the files of an order, for browsers, which
-//! have a cookie instead of a token. Organizers have the invoices at `/organizer/orders/{order}`.
+//! `/o/{order}/tickets.pdf`, `event.ics`, and `receipt` and `pro-forma` as `.pdf` and `.xml`: the files of an order,
+//! for browsers, which have a cookie instead of a token. Organizers have the invoices at `/organizer/orders/{order}`.
 
 use api_types::client::{Call, calls};
 use api_types::receipts::FileQuery;

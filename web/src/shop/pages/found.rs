@@ -1,5 +1,6 @@
-//! `/o/{order}/found`: the seats that the shop has found and reserved, in the hall. The visitor keeps them, looks at others or chooses
-//! some, and pays only after that. Without a hall plan there is no picture to look at, so the payment follows on the same page.
+//! `/o/{order}/found`: the seats that the shop has found and reserved, in the hall. The visitor keeps them, looks at
+//! others or chooses some, and pays only after that. Without a hall plan there is no picture to look at, so the payment
+//! follows on the same page.
 
 use api_types::client::calls;
 use api_types::events::EventView;
@@ -23,7 +24,8 @@ use crate::shop::texts::{ProblemText, fill, problem_text};
 use crate::shop::{Frame, Id, Language, PageResult, Params, Visitor, private_html, redirect};
 use crate::texts::PageTexts;
 
-/// So many times the shop shows other seats. Each time an order ends unpaid, and after ten of them a person has to pause.
+/// So many times the shop shows other seats. Each time an order ends unpaid, and after ten of them a person has to
+/// pause.
 const OTHERS_MAX: usize = 6;
 
 #[derive(Default, Deserialize)]

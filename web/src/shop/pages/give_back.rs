@@ -1,4 +1,5 @@
-//! `/o/{order}/return`: a holder returns tickets, and sees before what goes back, and whether selling them on brings more.
+//! `/o/{order}/return`: a holder returns tickets, and sees before what goes back, and whether selling them on brings
+//! more.
 
 use api_types::after_sale::ReturnRequest;
 use api_types::client::calls;

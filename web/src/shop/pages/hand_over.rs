@@ -1,5 +1,5 @@
-//! Change of the account at the checkout. A buyer who wants the tickets at another email address signs in with it, and the held order
-//! goes along.
+//! Change of the account at the checkout. A buyer who wants the tickets at another email address signs in with it, and
+//! the held order goes along.
 
 use std::ops::ControlFlow;
 
@@ -13,9 +13,11 @@ use super::current_order::CurrentOrder;
 use crate::shop::own_path::own_path;
 use crate::shop::{Visitor, redirect};
 
-/// Where a visitor continues who has signed in: at `return_to`, or with the order that another account of theirs has held.
+/// Where a visitor continues who has signed in: at `return_to`, or with the order that another account of theirs has
+/// held.
 ///
-/// `Break` if that order cannot go along. The visitor then stays signed in as its buyer, and the new session must not begin.
+/// `Break` if that order cannot go along. The visitor then stays signed in as its buyer, and the new session must not
+/// begin.
 pub async fn after_sign_in(
     visitor: &Visitor,
     session: &StartedSession,

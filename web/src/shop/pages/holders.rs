@@ -1,4 +1,5 @@
-//! Names and answers for an order and its tickets: fields on the page on which an order is paid, and at `/o/{id}/answers` afterwards.
+//! Names and answers for an order and its tickets: fields on the page on which an order is paid, and at
+//! `/o/{id}/answers` afterwards.
 
 use std::collections::BTreeMap;
 
@@ -209,8 +210,8 @@ fn is_extra(event: &EventView, ticket: &TicketAnswers) -> bool {
     ticket.seat.is_none() && areas.any(|it| it.name == ticket.section && it.is_extra())
 }
 
-/// `Stalls F 12, Reduced` or `Weekend, Child, Ticket 2`. An extra or a donation has only its name, and is not counted among the tickets
-/// `before` another one.
+/// `Stalls F 12, Reduced` or `Weekend, Child, Ticket 2`. An extra or a donation has only its name, and is not counted
+/// among the tickets `before` another one.
 fn legend(language: Language, event: &EventView, ticket: &TicketAnswers, before: &[TicketAnswers]) -> String {
     let (h, t) = (HolderTexts::of(language), PageTexts::of(language));
     let product = event.label(product_name(event, &ticket.section));
@@ -333,7 +334,8 @@ pub async fn save(caller: &Caller, order: &str, form: &Form) -> Result<(), Refus
     }
 }
 
-/// Stores answers, except for questions that the organizer has changed or removed meanwhile. Returns whether some were left out.
+/// Stores answers, except for questions that the organizer has changed or removed meanwhile. Returns whether some were
+/// left out.
 pub async fn store(caller: &Caller, order: &str, mut request: AnswersRequest) -> Result<bool, Refusal> {
     let mut is_left_out = false;
     loop {

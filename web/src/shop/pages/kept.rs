@@ -1,6 +1,7 @@
 //! Offline copies of a buyer's tickets, so that they open without a connection (`web/assets/shop/kept.js`).
 //!
-//! Pages to be kept are asked for with `?kept=true`. They contain nothing that is soon out of date, and so nothing about money.
+//! Pages to be kept are asked for with `?kept=true`. They contain nothing that is soon out of date, and so nothing
+//! about money.
 
 use std::fmt;
 

@@ -1,5 +1,5 @@
-//! `POST /language`: remembers the visitor's language, in a cookie for pages and in the account for emails. At a house's domain
-//! the account stays as it is.
+//! `POST /language`: remembers the visitor's language, in a cookie for pages and in the account for emails. At a
+//! house's domain the account stays as it is.
 
 use api_types::accounts::ProfileChange;
 use api_types::client::calls;

@@ -1,7 +1,8 @@
 //! A checkout's form that arrives after its order has ended.
 //!
-//! Ticket types and the promo code join the buyer's entries. The API takes no answers for such an order, so a cookie keeps them for half
-//! an hour, until the next reservation stores them. If that cookie is missing, the next checkout says so.
+//! Ticket types and the promo code join the buyer's entries. The API takes no answers for such an order, so a cookie
+//! keeps them for half an hour, until the next reservation stores them. If that cookie is missing, the next checkout
+//! says so.
 
 use std::collections::BTreeMap;
 
@@ -27,7 +28,8 @@ fn cookie_name(order: &str) -> String {
     format!("answers-{order}")
 }
 
-/// Keeps the form's entries if `order` is this browser's latest one, and has ended unpaid. Returns the id of its event then.
+/// Keeps the form's entries if `order` is this browser's latest one, and has ended unpaid. Returns the id of its event
+/// then.
 pub async fn keep(visitor: &Visitor, headers: &HeaderMap, order: &str, form: &Form) -> Result<Option<String>, Refusal> {
     let shop = &visitor.shop;
     let Some(event) = text::parse_id(form.get("event")).map(text::id) else {
@@ -70,7 +72,8 @@ fn write(visitor: &Visitor, order: &str, value: &str) {
     }
 }
 
-/// Gives the order `new` the answers that were sent too late for the order `earlier`. Returns what the checkout has to name.
+/// Gives the order `new` the answers that were sent too late for the order `earlier`. Returns what the checkout has to
+/// name.
 pub async fn apply(
     visitor: &Visitor,
     headers: &HeaderMap,

@@ -1,5 +1,5 @@
-//! `GET /imprint`, `/privacy`, `/terms` and `/contact`, also below `/e/{event}`: the legal pages of the house whose brand the page has, or
-//! else the operator's.
+//! `GET /imprint`, `/privacy`, `/terms` and `/contact`, also below `/e/{event}`: the legal pages of the house whose
+//! brand the page has, or else the operator's.
 
 use std::sync::Arc;
 

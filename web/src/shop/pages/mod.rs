@@ -1,8 +1,8 @@
 //! The pages, one file each.
 //!
-//! A page's forms are sent to the page's own path, and the field `action` names the button. So a visitor who has to sign in
-//! first comes back to the right page. The seats' form has a path of its own: a POST makes browsers forget the page with the
-//! same address, and then the back button would not show the form with its idempotency key again.
+//! A page's forms are sent to the page's own path, and the field `action` names the button. So a visitor who has to
+//! sign in first comes back to the right page. The seats' form has a path of its own: a POST makes browsers forget the
+//! page with the same address, and then the back button would not show the form with its idempotency key again.
 
 pub mod account;
 mod ballot_result;

@@ -1,5 +1,5 @@
-//! `/my`: what a person has: seats that are still to be paid, the next evening and those after it, money that goes back, and the
-//! past.
+//! `/my`: what a person has: seats that are still to be paid, the next evening and those after it, money that goes
+//! back, and the past.
 
 use std::collections::BTreeMap;
 
@@ -121,7 +121,8 @@ impl Line<'_> {
         end.is_some_and(|end| end < now)
     }
 
-    /// Whether none of the order's tickets is the visitor's any more. The newest orders have no tickets in the list yet.
+    /// Whether none of the order's tickets is the visitor's any more. The newest orders have no tickets in the list
+    /// yet.
     fn is_given_away(&self) -> bool {
         !self.tickets.is_empty() && self.valid_tickets().next().is_none()
     }
@@ -253,7 +254,8 @@ pub async fn show(
     Ok(private_html(&page))
 }
 
-/// Removes the orders of archived events that are past, and returns them by date. Asking for each of these events would load its file.
+/// Removes the orders of archived events that are past, and returns them by date. Asking for each of these events would
+/// load its file.
 ///
 /// Events without a date, and cancelled ones that are still to come, are shown as if they were live.
 fn take_archived(language: Language, now: Timestamp, orders: &mut OrderList, tickets: &TicketList) -> Vec<Past> {

@@ -1,7 +1,8 @@
-//! The checkbox for consent to a house's news, at the checkout and in the registration for a sale phase (`shop/news_box.html`).
+//! The checkbox for consent to a house's news, at the checkout and in the registration for a sale phase
+//! (`shop/news_box.html`).
 //!
-//! Consent is optional, so a purchase or a registration does not fail with it. At the checkout, a cookie carries the tick until a payment
-//! begins, and the consent takes effect when that succeeds.
+//! Consent is optional, so a purchase or a registration does not fail with it. At the checkout, a cookie carries the
+//! tick until a payment begins, and the consent takes effect when that succeeds.
 
 use std::time::Duration;
 
@@ -35,7 +36,8 @@ enum Consent {
 }
 
 impl NewsBox {
-    /// Restores the tick of an earlier checkout. The cookie has the signature, which fits no other person and none after an erasure.
+    /// Restores the tick of an earlier checkout. The cookie has the signature, which fits no other person and none
+    /// after an erasure.
     pub fn at_checkout(self, shop: &Shop, headers: &HeaderMap, was_attempted: bool) -> Self {
         let ticked = shop.cookies().read(headers, &cookie_name(&self.event_id));
         Self {
@@ -108,8 +110,8 @@ pub async fn carry(visitor: &Visitor, headers: &HeaderMap, order: &str, form: &F
     Ok(())
 }
 
-/// Stores the state of the box with an order whose payment is about to begin. If the people's store does not answer in time, the payment
-/// goes ahead, and the consent follows in the background.
+/// Stores the state of the box with an order whose payment is about to begin. If the people's store does not answer in
+/// time, the payment goes ahead, and the consent follows in the background.
 pub async fn before_payment(visitor: &Visitor, order: &str, form: &Form) {
     let consent = ticked(form);
     if consent.is_none() && form.get("news_pending").is_empty() {

@@ -46,7 +46,8 @@ struct Deadline {
 
 struct Allowance {
     title: String,
-    /// For each ticket of the limit, whether the buyer has or holds it. Empty for a high limit, and if the buyer's tickets are not known.
+    /// For each ticket of the limit, whether the buyer has or holds it. Empty for a high limit, and if the buyer's
+    /// tickets are not known.
     circles: Vec<bool>,
     limit: String,
     /// The buyer's tickets by night; empty without any.

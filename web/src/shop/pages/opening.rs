@@ -1,5 +1,5 @@
-//! `/e/{event}/opening.ics`: the beginning of a sale or a phase for the visitor's calendar. `closing.ics` has the end of a ballot's
-//! registration.
+//! `/e/{event}/opening.ics`: the beginning of a sale or a phase for the visitor's calendar. `closing.ics` has the end
+//! of a ballot's registration.
 
 use api_types::events::SaleState;
 use axum::response::IntoResponse;

@@ -365,7 +365,8 @@ async fn is_event_changed(visitor: &Visitor, form: &Form) -> Result<bool, Failur
     Ok(latest > seen)
 }
 
-/// The page to which a link of the checkout leads; `None` for other buttons. The links are buttons, so that the form is saved first.
+/// The page to which a link of the checkout leads; `None` for other buttons. The links are buttons, so that the form is
+/// saved first.
 async fn link_target(visitor: &Visitor, id: &str, action: &str) -> Result<Option<String>, Refusal> {
     let event = || visitor.caller().send(calls::order_show(id));
     let own = format!("/o/{id}");
@@ -537,8 +538,8 @@ async fn not_saved(visitor: &Visitor, headers: &HeaderMap, id: &str, form: &Form
     Ok(redirect(&format!("/o/{id}")))
 }
 
-/// Uses a voucher, or none if the form has no code. The checkout `page` then shows the new price, also to a buyer who wanted to pay at
-/// once. `Break` leads to the explanation of a refusal.
+/// Uses a voucher, or none if the form has no code. The checkout `page` then shows the new price, also to a buyer who
+/// wanted to pay at once. `Break` leads to the explanation of a refusal.
 async fn use_code(
     visitor: &Visitor,
     headers: &HeaderMap,

@@ -1,4 +1,5 @@
-//! The page of an order that has ended. If only its time is over, the same seats are one tap away, as long as they are free.
+//! The page of an order that has ended. If only its time is over, the same seats are one tap away, as long as they are
+//! free.
 
 use std::time::Duration;
 

@@ -46,7 +46,8 @@ impl OrderQuery {
     }
 }
 
-/// The reason why a redirect or a link has led the buyer to the page. Each is a parameter of its own, as in `?new_price=true`.
+/// The reason why a redirect or a link has led the buyer to the page. Each is a parameter of its own, as in
+/// `?new_price=true`.
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Reason {

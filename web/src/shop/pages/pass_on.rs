@@ -1,4 +1,5 @@
-//! `/o/{order}/pass-on`: a holder transfers tickets to another person. They stay with the holder until they are accepted.
+//! `/o/{order}/pass-on`: a holder transfers tickets to another person. They stay with the holder until they are
+//! accepted.
 //!
 //! A ticket that is for sale cannot be passed on; the page leads to where it is taken back.
 

@@ -1,7 +1,8 @@
 //! The return from a payment provider to a house's domain (ADR 0141).
 //!
-//! Providers always send buyers to the operator's domain, because every node must repeat a call with the same parameters. That page
-//! leads on to the house's domain, unless a cookie shows that the payment began at the operator's.
+//! Providers always send buyers to the operator's domain, because every node must repeat a call with the same
+//! parameters. That page leads on to the house's domain, unless a cookie shows that the payment began at the
+//! operator's.
 
 use axum::response::Response;
 use catalogue::text;
@@ -45,7 +46,8 @@ pub fn onward(visitor: &Visitor, order_id: &str, headers: &HeaderMap) -> Result<
     Ok(domain.map(|domain| redirect(&format!("{}{}", domain.url, visitor.path))))
 }
 
-/// The address at which a buyer confirms a payment. If that is a page of the shop, the buyer stays at the house's domain.
+/// The address at which a buyer confirms a payment. If that is a page of the shop, the buyer stays at the house's
+/// domain.
 pub fn confirmation_url<'a>(shop: &Shop, url: &'a str) -> &'a str {
     let operator = shop.state.config.shop.public_url.as_deref();
     let path = operator.and_then(|operator| url.strip_prefix(operator));

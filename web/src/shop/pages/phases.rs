@@ -91,7 +91,8 @@ pub(super) fn button(visitor: &Visitor, phase: &PhaseView) -> &'static str {
     }
 }
 
-/// The phase for a visitor who has not chosen one: a running phase for everybody, or else the first one that can be joined.
+/// The phase for a visitor who has not chosen one: a running phase for everybody, or else the first one that can be
+/// joined.
 pub(super) fn main_phase(tour: &TourView, now: Timestamp) -> Option<&PhaseView> {
     let phases = tour.phases.iter().filter(|it| it.state != PhaseState::Ended);
     phases.min_by_key(|phase| {

@@ -1,4 +1,5 @@
-//! `/signin/oidc/{id}`: signing in at an identity provider (OpenID Connect), and the page to which it sends people back.
+//! `/signin/oidc/{id}`: signing in at an identity provider (OpenID Connect), and the page to which it sends people
+//! back.
 //!
 //! Between the two an encrypted cookie ties the provider's answer to the browser that began.
 
@@ -134,8 +135,8 @@ pub async fn finish(
     Ok(response)
 }
 
-/// Apple answers with a form of its own page (OAuth 2.0 Form Post Response Mode), with which browsers send no cookies. They do
-/// with the request that follows this redirect.
+/// Apple answers with a form of its own page (OAuth 2.0 Form Post Response Mode), with which browsers send no cookies.
+/// They do with the request that follows this redirect.
 pub async fn finish_by_form(State(shop): State<Shop>, mut request: Request) -> Response {
     let rule = api::bodies::BodyRule::SMALL;
     let _memory = match shop.http.admit_body(&mut request, rule, None, "").await {

@@ -1,7 +1,8 @@
 //! `/e/{event}/queue`: the waiting room of an event or a sale phase.
 //!
-//! The queue token is kept in a cookie, one for each room. It is not needed to keep the position: joining again with the
-//! same sign-in returns the same one. The page's script polls the API itself, which costs the server a fraction of a page.
+//! The queue token is kept in a cookie, one for each room. It is not needed to keep the position: joining again with
+//! the same sign-in returns the same one. The page's script polls the API itself, which costs the server a fraction of
+//! a page.
 
 use api_types::client::calls;
 use api_types::events::SaleState;
@@ -264,7 +265,8 @@ pub(super) async fn refused_address(visitor: &Visitor, event: &str, email: &str,
 pub struct QueueQuery {
     /// Asks for the address again.
     change: Option<String>,
-    /// The visitor comes from entering the code of an unverified position, perhaps in another browser than the one that has joined.
+    /// The visitor comes from entering the code of an unverified position, perhaps in another browser than the one that
+    /// has joined.
     verify: Option<String>,
     /// The visitor has just joined with an address, so the browser should have the cookie of that position.
     joined: Option<String>,

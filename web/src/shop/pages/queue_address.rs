@@ -1,7 +1,7 @@
 //! The waiting room's visitors who have joined with an email address and not signed in yet (ADR 0132).
 //!
-//! The cluster stores only a hash of the address. The browser keeps the address itself in a cookie, and sends it to `/signin` when the
-//! turn is near.
+//! The cluster stores only a hash of the address. The browser keeps the address itself in a cookie, and sends it to
+//! `/signin` when the turn is near.
 
 use api_types::client::calls;
 use api_types::problem::Code;
@@ -18,7 +18,8 @@ use crate::shop::texts::problem_text;
 use crate::shop::{Failure, Form, PageResult, Shop, Visitor, redirect};
 use crate::texts::AccountTexts;
 
-/// As long as a session. People join long before the opening, and after the draw a second join does not show their position.
+/// As long as a session. People join long before the opening, and after the draw a second join does not show their
+/// position.
 const LIFETIME_S: u64 = 30 * 86_400;
 
 pub(super) struct Unverified {
@@ -61,7 +62,8 @@ impl Unverified {
     }
 }
 
-/// Joins with the address in the form, unless this browser has a position for it: after the draw, a new one would be at the end.
+/// Joins with the address in the form, unless this browser has a position for it: after the draw, a new one would be at
+/// the end.
 pub(super) async fn join(visitor: &Visitor, form: &Form, event: &str, headers: &HeaderMap) -> PageResult {
     let email = form.get("email").trim();
     let known = Unverified::read(&visitor.shop, headers, event);

@@ -1,7 +1,8 @@
-//! The notice about a person's group, which is the entries of their email domain: its size before the draw, and afterwards whether
-//! the person was moved to the back.
+//! The notice about a person's group, which is the entries of their email domain: its size before the draw, and
+//! afterwards whether the person was moved to the back.
 //!
-//! Only core nodes count groups, so the page asks only for people who have one, and `queue-group.js` renews the notice rarely.
+//! Only core nodes count groups, so the page asks only for people who have one, and `queue-group.js` renews the notice
+//! rarely.
 
 use api_types::client::calls;
 use api_types::queue::{GroupAnswer, QueueStatusAnswer};

@@ -1,4 +1,5 @@
-//! The parts of the waiting room that only sale phases have: the form with the access code, and the registration and draw of a ballot.
+//! The parts of the waiting room that only sale phases have: the form with the access code, and the registration and
+//! draw of a ballot.
 
 use api_types::client::calls;
 use api_types::problem::Code;
@@ -127,7 +128,8 @@ pub(super) fn other_account_path(room: &str) -> String {
     format!("/signin?change=1&return_to=/e/{room}/queue")
 }
 
-/// The page after a sign-in whose purpose is to join. It replaces the position that the browser has for another address.
+/// The page after a sign-in whose purpose is to join. It replaces the position that the browser has for another
+/// address.
 pub(super) fn join_path(room: &str) -> String {
     format!("/e/{room}/queue?join=1")
 }
@@ -136,8 +138,8 @@ pub(super) fn join_as_other_path(room: &str) -> String {
     format!("/signin?change=1&return_to={}", encode(&join_path(room)))
 }
 
-/// The token of a person who has joined in another browser. It is requested only where that cannot add them to the room: without the
-/// code that it needs, or after the registration has closed.
+/// The token of a person who has joined in another browser. It is requested only where that cannot add them to the
+/// room: without the code that it needs, or after the registration has closed.
 pub(super) async fn earlier_token(visitor: &Visitor, room: &Room) -> Result<Option<String>, Failure> {
     let is_safe = |phase: &PhaseView| {
         is_closed_ballot(phase, visitor.shop.now()) || phase.access.needs_code() && visitor.is_signed_in()

@@ -1,4 +1,5 @@
-//! The news of a sale above a buyer's position: its pause, and the organizer's message. `queue-sale.js` keeps them up to date.
+//! The news of a sale above a buyer's position: its pause, and the organizer's message. `queue-sale.js` keeps them up
+//! to date.
 
 use api_types::queue::QueueSale;
 use askama::Template;

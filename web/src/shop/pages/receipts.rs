@@ -1,5 +1,5 @@
-//! `/o/{id}/receipts`: the receipt of an order, what corrects it, and the company to which the invoice is addressed. The box office has
-//! the same page at `/organizer/orders/{id}/receipts`.
+//! `/o/{id}/receipts`: the receipt of an order, what corrects it, and the company to which the invoice is addressed.
+//! The box office has the same page at `/organizer/orders/{id}/receipts`.
 
 use api_types::client::calls;
 use api_types::problem::Code;

@@ -1,4 +1,5 @@
-//! `/o/{order}/resell`: a holder lists tickets for resale, and sees the proceeds first. They stay valid until they are sold.
+//! `/o/{order}/resell`: a holder lists tickets for resale, and sees the proceeds first. They stay valid until they are
+//! sold.
 
 use api_types::after_sale::{ResaleRequest, ResoldTickets};
 use api_types::client::calls;

@@ -145,7 +145,8 @@ impl Room {
         }
     }
 
-    /// `None` if the turn leads straight to the seats. The winner of a ballot sees the result first, also for one night.
+    /// `None` if the turn leads straight to the seats. The winner of a ballot sees the result first, also for one
+    /// night.
     pub fn choice_of_nights(&self) -> Option<&(TourView, PhaseView)> {
         let phase = self.phase.as_ref();
         phase.filter(|(tour, phase)| tour.nights.len() > 1 || phase.ballot.is_some())
@@ -192,7 +193,8 @@ fn is_phase(shop: &Shop, id: &str) -> bool {
     record.is_some_and(|it| it.plan.is_phase())
 }
 
-/// The cookie of a phase is that of one person, so that people who share a browser each see their own result of a ballot.
+/// The cookie of a phase is that of one person, so that people who share a browser each see their own result of a
+/// ballot.
 fn cookie_name(visitor: &Visitor, room: &str, is_phase: bool) -> String {
     match visitor.caller().token.as_deref().filter(|_| is_phase) {
         Some(token) => format!("queue-{room}-{}", session::person(token)),
@@ -255,7 +257,8 @@ pub(super) async fn joined_phases<'a>(
     Ok(joined)
 }
 
-/// The token of a person who has joined a phase before. The caller makes sure that a request without a code cannot add them to it.
+/// The token of a person who has joined a phase before. The caller makes sure that a request without a code cannot add
+/// them to it.
 pub(super) async fn existing_token(person: &Caller, phase: &str) -> Result<Option<String>, Refusal> {
     let call = calls::queue_join().query(&JoinQuery {
         event_id: phase.to_owned(),
@@ -275,8 +278,8 @@ pub(super) async fn existing_token(person: &Caller, phase: &str) -> Result<Optio
     }
 }
 
-/// The running ballots for which a signed-in visitor has registered in another browser. This browser remembers both answers, because
-/// asking for a person who is not registered can cost a log entry.
+/// The running ballots for which a signed-in visitor has registered in another browser. This browser remembers both
+/// answers, because asking for a person who is not registered can cost a log entry.
 pub(super) async fn ballots_joined_elsewhere<'a>(
     visitor: &Visitor,
     headers: &HeaderMap,

@@ -318,7 +318,8 @@ async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
     Ok(response)
 }
 
-/// If this browser waits for a code to `address`: how long its email takes, or nothing. An early code does not count when one `is_due`.
+/// If this browser waits for a code to `address`: how long its email takes, or nothing. An early code does not count
+/// when one `is_due`.
 pub(super) fn awaited_code(visitor: &Visitor, headers: &HeaderMap, address: &Address, is_due: bool) -> Option<String> {
     let pending = Pending::read(&visitor.shop, headers)?;
     (pending.email == address.shown() && !(is_due && pending.is_early))
@@ -380,8 +381,8 @@ struct Started<'a> {
     return_to: &'a str,
 }
 
-/// Starts a session for the page to which its owner returns. A person without the role for that gets a buyer's session, and the
-/// organizer's first page says so. `call` makes the request for a role.
+/// Starts a session for the page to which its owner returns. A person without the role for that gets a buyer's session,
+/// and the organizer's first page says so. `call` makes the request for a role.
 async fn start<'a>(
     visitor: &Visitor,
     call: impl Fn(Option<String>) -> Call<StartedSession>,

@@ -1,5 +1,5 @@
-//! `/T/CODE`: what a phone shows when its camera reads a ticket's code. It names the event and nothing else, because any person may
-//! have photographed the code.
+//! `/T/CODE`: what a phone shows when its camera reads a ticket's code. It names the event and nothing else, because
+//! any person may have photographed the code.
 
 use api_types::client::calls;
 use api_types::events::SaleState;

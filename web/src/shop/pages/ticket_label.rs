@@ -1,4 +1,5 @@
-//! Labels of tickets on the pages where a holder chooses some of them. Only the attendee's name tells two equal passes apart.
+//! Labels of tickets on the pages where a holder chooses some of them. Only the attendee's name tells two equal passes
+//! apart.
 
 use std::collections::BTreeMap;
 

@@ -1,7 +1,8 @@
 //! `/unsubscribe/{token}`: the link in a house's newsletter, and in the emails with its settlements.
 //!
-//! GET only asks, because mail scanners open every link. Any POST revokes the consent and is answered without a redirect, so the address
-//! also serves one-click unsubscription (RFC 8058). The visitor's middleware exempts it from the check of the form's origin.
+//! GET only asks, because mail scanners open every link. Any POST revokes the consent and is answered without a
+//! redirect, so the address also serves one-click unsubscription (RFC 8058). The visitor's middleware exempts it from
+//! the check of the form's origin.
 
 use api_types::client::calls;
 use api_types::news::UnsubscribeView;

@@ -1,5 +1,5 @@
-//! `/o/{order}/apple-wallet` and `/t/{ticket}/google-wallet`: tickets for the wallets of phones, for browsers, which have a cookie
-//! instead of a token.
+//! `/o/{order}/apple-wallet` and `/t/{ticket}/google-wallet`: tickets for the wallets of phones, for browsers, which
+//! have a cookie instead of a token.
 
 use after_sale::wallet::BUNDLE_PASSES_MAX;
 use api_types::client::calls;

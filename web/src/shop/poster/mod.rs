@@ -1,7 +1,8 @@
-//! `GET /poster/{id}.svg` and `.png`: a picture for an event without one: the rows of a hall, drawn from the event's id.
+//! `GET /poster/{id}.svg` and `.png`: a picture for an event without one: the rows of a hall, drawn from the event's
+//! id.
 //!
-//! The same id always gives the same picture, so browsers can keep it. Pages show the drawing (SVG), and messengers, which do not
-//! know that format, the pixels (PNG).
+//! The same id always gives the same picture, so browsers can keep it. Pages show the drawing (SVG), and messengers,
+//! which do not know that format, the pixels (PNG).
 
 mod pixels;
 pub(crate) mod svg;
@@ -81,8 +82,8 @@ pub fn refused(refusal: &Refusal) -> Response {
     response
 }
 
-/// Class of the colours of a poster's ground and of text on it, which the stylesheet has for each of the [`PALETTES`]. `event` is the
-/// id in a path.
+/// Class of the colours of a poster's ground and of text on it, which the stylesheet has for each of the [`PALETTES`].
+/// `event` is the id in a path.
 pub fn ground(event: &str) -> String {
     let id = text::parse_id(event).unwrap_or_default();
     format!("ground{}", Variety::of(id).below(PALETTES.len() as u64))

@@ -1,5 +1,5 @@
-//! Texts for refusals of the API and of the pages: the first sentence says what happened, the second what it means for the
-//! seats or the money.
+//! Texts for refusals of the API and of the pages: the first sentence says what happened, the second what it means for
+//! the seats or the money.
 
 use std::borrow::Cow;
 

@@ -127,8 +127,8 @@ impl Failure {
     }
 }
 
-/// Leads to the sign-in page and back to the page that was asked for, or sends its form again. A session that the API no
-/// longer accepts ends.
+/// Leads to the sign-in page and back to the page that was asked for, or sends its form again. A session that the API
+/// no longer accepts ends.
 fn sign_in(visitor: &Visitor, form: &Form, back: &str) -> Response {
     let (path, kept) = PendingForm::keep(visitor.shop.cookies(), &visitor.path, form, back);
     if visitor.site_part == SitePart::Organizer && kept.is_none() && !form.0.is_empty() {

@@ -1,4 +1,5 @@
-//! The share of a form in the node's budget for request bodies. It lasts until the page is sent, because a page can repeat its form.
+//! The share of a form in the node's budget for request bodies. It lasts until the page is sent, because a page can
+//! repeat its form.
 
 use std::sync::{Mutex, PoisonError};
 

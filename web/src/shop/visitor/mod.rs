@@ -48,8 +48,8 @@ use super::navigation::event_in;
 use super::texts::{Language, PageProblem};
 use crate::texts::PageTexts;
 
-/// The origins of the service whose form a page contains, such as the payment provider's, separated by spaces. Pages add it to
-/// the extensions of their response.
+/// The origins of the service whose form a page contains, such as the payment provider's, separated by spaces. Pages
+/// add it to the extensions of their response.
 #[derive(Clone)]
 pub struct ProviderOrigins(pub String);
 
@@ -117,7 +117,8 @@ impl Visitor {
         }
     }
 
-    /// Like [`Self::person`]. A visitor who signs in in another browser, which does not have the form, comes back to `path`.
+    /// Like [`Self::person`]. A visitor who signs in in another browser, which does not have the form, comes back to
+    /// `path`.
     pub fn person_or_back_to(&self, path: &str) -> Result<&Caller, Failure> {
         self.person().map_err(|failure| match failure {
             Failure::SignIn { .. } => Failure::SignIn {
@@ -127,7 +128,8 @@ impl Visitor {
         })
     }
 
-    /// Adds a header to the response, unless the page fails. A cookie gives way to a later one, or to the response's own, of that name.
+    /// Adds a header to the response, unless the page fails. A cookie gives way to a later one, or to the response's
+    /// own, of that name.
     pub fn add_header(&self, name: http::HeaderName, value: HeaderValue) {
         let headers = self.added_headers.lock();
         let mut headers = headers.unwrap_or_else(PoisonError::into_inner);
@@ -168,8 +170,8 @@ impl Visitor {
         matches!(self.session, Ok(true))
     }
 
-    /// Returns when the visitor may send this form with a file, and the node has memory for it. `event_id` is the event of the page, if
-    /// the rule's right needs one.
+    /// Returns when the visitor may send this form with a file, and the node has memory for it. `event_id` is the event
+    /// of the page, if the rule's right needs one.
     pub async fn admit_file(&self, request: &mut Request, rule: BodyRule, event_id: &str) -> Result<(), Failure> {
         let shop = &self.shop;
         let token = self.person()?.token.as_deref().unwrap_or_default();
@@ -179,7 +181,8 @@ impl Visitor {
         Ok(())
     }
 
-    /// The sender of a form of the back office, if their token is valid. A front cannot tell, and takes only short forms of it.
+    /// The sender of a form of the back office, if their token is valid. A front cannot tell, and takes only short
+    /// forms of it.
     fn staff(&self) -> Option<identity::Caller> {
         if self.site_part != SitePart::Organizer || self.shop.http.is_front() {
             return None;

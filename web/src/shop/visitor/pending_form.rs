@@ -24,8 +24,8 @@ pub struct PendingForm {
 }
 
 impl PendingForm {
-    /// The path to show after signing in, and the cookie with the form. Without a form, or if it is too large, there is no
-    /// cookie, and the path is `back`.
+    /// The path to show after signing in, and the cookie with the form. Without a form, or if it is too large, there is
+    /// no cookie, and the path is `back`.
     pub(super) fn keep(cookies: Cookies, path: &str, form: &Form, back: &str) -> (String, Option<HeaderValue>) {
         let pending = Self {
             path: path.to_owned(),
@@ -41,7 +41,8 @@ impl PendingForm {
         }
     }
 
-    /// The form that the browser keeps for the page `back`, if any. A browser has one such cookie, which another tab can replace.
+    /// The form that the browser keeps for the page `back`, if any. A browser has one such cookie, which another tab
+    /// can replace.
     pub fn read(cookies: Cookies, headers: &HeaderMap, back: &str) -> Option<Self> {
         let pending: Self = unpack(cookies.read(headers, COOKIE)?)?;
         let path = own_path(&pending.path).to_owned();

@@ -1,7 +1,8 @@
 //! Protection against forms of other sites (CSRF).
 //!
 //! Browsers say where a request comes from, in `Sec-Fetch-Site` or, on plain http, in `Origin`. A request that changes
-//! something is accepted only from this shop's own pages. `SameSite=Lax` of the session's cookies is a second protection.
+//! something is accepted only from this shop's own pages. `SameSite=Lax` of the session's cookies is a second
+//! protection.
 
 use base::origin::Origin;
 use http::{HeaderMap, header};

@@ -1,11 +1,11 @@
 //! The visitor's session: two cookies, and their renewal.
 //!
-//! The cookie `session` contains the access token, which the API accepts for 15 minutes. The cookie `renewal` contains the
-//! secret that gets new access tokens for 30 days. Browsers drop the first one a minute before its token expires, so a
-//! request without it and with the second one is the signal to renew.
+//! The cookie `session` contains the access token, which the API accepts for 15 minutes. The cookie `renewal` contains
+//! the secret that gets new access tokens for 30 days. Browsers drop the first one a minute before its token expires,
+//! so a request without it and with the second one is the signal to renew.
 //!
-//! Organizers have a second session with their role for the pages below `/organizer`, so that the shop works for them as for
-//! every buyer.
+//! Organizers have a second session with their role for the pages below `/organizer`, so that the shop works for them
+//! as for every buyer.
 //!
 //! With one session for all roles, or one that can be upgraded, a stolen buyer's session would run the sale and bypass
 //! passkeys. Signing out ends both.
@@ -42,8 +42,8 @@ pub enum SitePart {
 }
 
 impl SitePart {
-    /// The part to which a page of this site belongs. A form that waits until its sender has signed in (`/resume`) belongs to
-    /// that of its own page.
+    /// The part to which a page of this site belongs. A form that waits until its sender has signed in (`/resume`)
+    /// belongs to that of its own page.
     pub fn of(path: &str) -> Self {
         if let Some(query) = path.strip_prefix("/resume?") {
             let mut fields = form_urlencoded::parse(query.as_bytes());
@@ -184,7 +184,8 @@ pub fn person(token: &str) -> String {
     text::hex(&hash[..8])
 }
 
-/// A name for the session whose token this is. It stays when the token is renewed, and ends with a sign-out or an erasure.
+/// A name for the session whose token this is. It stays when the token is renewed, and ends with a sign-out or an
+/// erasure.
 pub fn name(token: &str) -> String {
     let claims = claims(token);
     let [issuer, subject, session] = ["iss", "sub", "sid"].map(|it| &claims[it]);

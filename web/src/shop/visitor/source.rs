@@ -16,7 +16,8 @@ use ledger::EventId;
 use crate::shop::Shop;
 use crate::shop::own_path::encode;
 
-/// The parameter of tracking links. In the shop's own links, a mark follows the name after `~`: the event whose visit has been counted.
+/// The parameter of tracking links. In the shop's own links, a mark follows the name after `~`: the event whose visit
+/// has been counted.
 pub const PARAMETER: &str = "src";
 const PARAMETERS: [&str; 4] = [PARAMETER, "utm_source", "utm_medium", "utm_campaign"];
 
@@ -34,7 +35,8 @@ pub struct Source {
 }
 
 impl Source {
-    /// The source in a path's query. That of a tracking link wins over `utm_` parameters, which advertising platforms append.
+    /// The source in a path's query. That of a tracking link wins over `utm_` parameters, which advertising platforms
+    /// append.
     pub(super) fn read(shop: &Shop, path: &str) -> Option<Self> {
         let (page, query) = path.split_once('?')?;
         let mut values = <[Cow<'_, str>; 4]>::default();

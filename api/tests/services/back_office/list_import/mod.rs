@@ -2,9 +2,9 @@
 //!
 //! Goal: no list is misread silently, and no ordinary one is refused.
 //!
-//! Method: the files in `cases/` have lists with their results. `## ` starts a case, `? ` gives its query as JSON, `= ` is a ticket, a
-//! guest, a fault, or a question that does not stop the import (with a `?`), and `! ` is a part of a note. Tickets and guests can be
-//! given as a count. Each list is also read as Windows and Excel save it.
+//! Method: the files in `cases/` have lists with their results. `## ` starts a case, `? ` gives its query as JSON, `= `
+//! is a ticket, a guest, a fault, or a question that does not stop the import (with a `?`), and `! ` is a part of a
+//! note. Tickets and guests can be given as a count. Each list is also read as Windows and Excel save it.
 
 use api_types::imports::{ImportQuery, ListFinding, ListPreview};
 use back_office::parts::{Choices, ListKind, read_guests, read_tickets};

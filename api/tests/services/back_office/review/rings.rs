@@ -1,8 +1,8 @@
 //! Detection of rings of accounts.
 //!
 //! Goal: with the default rules, each kind of ring is one entry, and no household is listed.
-//! Method: all of them buy at one event with a limit of four tickets, among ordinary buyers. Rings take their time, and households pay
-//! at once and within seconds, so that no case is decided by its speed.
+//! Method: all of them buy at one event with a limit of four tickets, among ordinary buyers. Rings take their time, and
+//! households pay at once and within seconds, so that no case is decided by its speed.
 
 use std::collections::BTreeMap;
 
@@ -59,7 +59,8 @@ impl Sale {
         orders
     }
 
-    /// Gives the latest buyer an order for each of four other coming events. `recipients` gets the number of each of the five.
+    /// Gives the latest buyer an order for each of four other coming events. `recipients` gets the number of each of
+    /// the five.
     fn season(&mut self, seats: u16, recipients: impl Fn(u128) -> Vec<BuyerId>) {
         let latest = self.orders.pop().expect("an order");
         for (number, event) in (0..).zip([0, 4, 5, 6, 7]) {
@@ -208,7 +209,8 @@ fn no_household_is_listed() {
 #[test]
 fn what_a_large_sale_repeats_by_chance_is_no_ring() {
     let mut sale = Sale::default();
-    // A provider that is not known by name has a tenth of the buyers, all first names are common, and all orders reach the limit.
+    // A provider that is not known by name has a tenth of the buyers, all first names are common, and all orders reach
+    // the limit.
     let email = |at: usize| match at % 10 {
         0 => format!("{}.{}@regional.test", NAMES[at / 10 % 12], NAMES[at / 120]),
         _ => format!("{}{}@{}", NAMES[at % 12], 100 + at, PROVIDERS[at % 5]),

@@ -41,8 +41,8 @@ fn is_blocked(metrics: &MailMetrics, cause: &str, count: u32) -> bool {
     exposed(metrics).contains(&line)
 }
 
-/// Ten sign-in codes for addresses that Amazon SES refuses paused all mails. They were then tried first, and kept the gate closed
-/// until they expired.
+/// Ten sign-in codes for addresses that Amazon SES refuses paused all mails. They were then tried first, and kept the
+/// gate closed until they expired.
 #[tokio::test]
 async fn refused_recipients_hold_up_no_other_mail_whatever_the_step_and_the_reply() {
     for refusal in [

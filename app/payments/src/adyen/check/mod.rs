@@ -1,5 +1,5 @@
-//! Readiness check of an Adyen account before a sale. The check opens a hosted payment page as a test. No buyer sees that page, and it
-//! expires unpaid.
+//! Readiness check of an Adyen account before a sale. The check opens a hosted payment page as a test. No buyer sees
+//! that page, and it expires unpaid.
 
 #[cfg(all(test, not(madsim)))]
 mod tests;
@@ -11,7 +11,8 @@ use super::{Adyen, amounts};
 use crate::check::is_outage;
 use crate::{Finding, KeyCheck, Payer, Verdict};
 
-/// The amount in the test requests with which Usher checks an Adyen account before a sale. The amount is valid in every currency.
+/// The amount in the test requests with which Usher checks an Adyen account before a sale. The amount is valid in every
+/// currency.
 const AMOUNT: Money = Money(10_000);
 /// The currency of the payment page that the account check opens as a test, if the caller names no currency.
 const CURRENCY: &str = "EUR";
@@ -27,7 +28,8 @@ fn has_ids(report: &[u8]) -> bool {
     reader.headers().is_ok_and(|all| all.iter().any(|it| it == IDS))
 }
 
-/// Describes an unexpected answer of Adyen as a text for the operator. It names `settings` only if Adyen has refused the request.
+/// Describes an unexpected answer of Adyen as a text for the operator. It names `settings` only if Adyen has refused
+/// the request.
 fn describe(answer: Option<(u16, Value)>, settings: &str) -> String {
     match answer {
         Some((status, _)) if is_outage(status) => {
@@ -101,7 +103,8 @@ impl Adyen {
         }
     }
 
-    /// Checks that Adyen opens a hosted payment page, by sending the same request as a sale does, with an invented buyer.
+    /// Checks that Adyen opens a hosted payment page, by sending the same request as a sale does, with an invented
+    /// buyer.
     async fn check_page(&self, currency: &str, now: Timestamp) -> Finding {
         let payer = Payer {
             id: BuyerId(0),
@@ -155,8 +158,8 @@ impl Adyen {
         Ok(Finding::new(verdict, "methods", text))
     }
 
-    /// Asks Adyen which of the configured payment methods it offers for a currency and a country. Passing `None` for either one omits that
-    /// filter.
+    /// Asks Adyen which of the configured payment methods it offers for a currency and a country. Passing `None` for
+    /// either one omits that filter.
     async fn offered(&self, currency: Option<&str>, country: Option<&str>) -> Result<Vec<&'static str>, String> {
         let mut body = json!({
             "merchantAccount": self.merchant_account, "allowedPaymentMethods": self.methods,

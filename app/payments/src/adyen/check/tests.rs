@@ -1,5 +1,5 @@
-//! Goal: the request for a hosted payment page has the fields that Adyen's guide requires. The account check detects settings that would
-//! hide a payment method or prevent the page from opening.
+//! Goal: the request for a hosted payment page has the fields that Adyen's guide requires. The account check detects
+//! settings that would hide a payment method or prevent the page from opening.
 
 use futures::future::{BoxFuture, ready};
 use ledger::payments::PaymentStep::Authorize;

@@ -1,7 +1,7 @@
 //! Listing of payments from Adyen's settlement details reports, because Adyen has no API that lists payments.
 //!
-//! Adyen issues one report per payout, and numbers the reports without gaps. One payment can appear in several reports, so every listing
-//! reads all reports.
+//! Adyen issues one report per payout, and numbers the reports without gaps. One payment can appear in several reports,
+//! so every listing reads all reports.
 
 mod balances;
 mod chargebacks;
@@ -26,8 +26,8 @@ const REPORTS_MAX: u32 = 4_000;
 /// The number of report lines that are parsed before the task yields to other tasks.
 const LINES_PER_TURN: usize = 2_000;
 
-/// One line of a settlement report, with the standard columns that Usher reads. Amounts are decimal numbers, and gross amounts are in the
-/// payment's currency.
+/// One line of a settlement report, with the standard columns that Usher reads. Amounts are decimal numbers, and gross
+/// amounts are in the payment's currency.
 #[derive(Deserialize)]
 struct Line<'a> {
     #[serde(rename = "Merchant Account")]
@@ -122,8 +122,8 @@ impl Adyen {
 
     /// Adds the lines of a settlement report to the totals in `payments`, and returns the time of the newest line.
     ///
-    /// The report states times in the time zone of the Adyen account, but they are read as UTC. The resulting error of some hours is
-    /// harmless, because Usher already allows a longer delay for a payment to appear in the reports.
+    /// The report states times in the time zone of the Adyen account, but they are read as UTC. The resulting error of
+    /// some hours is harmless, because Usher already allows a longer delay for a payment to appear in the reports.
     async fn add_report(&self, file: &[u8], payments: &mut BTreeMap<String, Sums>) -> Result<Timestamp, String> {
         let mut reader = csv::Reader::from_reader(file);
         let header = reader.headers().map_err(|error| error.to_string())?.clone();

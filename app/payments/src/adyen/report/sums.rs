@@ -1,5 +1,5 @@
-//! Totals of one payment, calculated from the types of its lines in settlement reports. After a restore from a backup, the reconciliation
-//! uses them to post what the ledger lacks.
+//! Totals of one payment, calculated from the types of its lines in settlement reports. After a restore from a backup,
+//! the reconciliation uses them to post what the ledger lacks.
 
 use ledger::payments::{DisputeStatus, PaymentRef, SuspensionCause};
 use ledger::{Money, Timestamp};
@@ -13,28 +13,29 @@ use crate::{Dispute, Fee, ListedFailure, ListedPayment, ListedRefund, ProviderSt
 /// The sums of one payment's lines in Adyen's settlement reports.
 #[derive(Default)]
 pub(super) struct Sums {
-    /// The merchant reference of the authorization request that created the payment. `None` if another program or cluster created the
-    /// payment.
+    /// The merchant reference of the authorization request that created the payment. `None` if another program or
+    /// cluster created the payment.
     pub(super) call: Option<MerchantReference>,
     pub(super) settlement: Settlement,
     currency: String,
-    /// The time at which Adyen first settled the payment. `None` if that happened before the earliest settlement report that was read.
+    /// The time at which Adyen first settled the payment. `None` if that happened before the earliest settlement report
+    /// that was read.
     settled_at: Option<Timestamp>,
     settled: Money,
-    /// The amount that Adyen has taken back from the merchant because the capture failed. It is €100 after a capture of €100 has failed,
-    /// and 0 again once Adyen has retried the capture successfully.
+    /// The amount that Adyen has taken back from the merchant because the capture failed. It is €100 after a capture of
+    /// €100 has failed, and 0 again once Adyen has retried the capture successfully.
     failed: Money,
-    /// The amount that Adyen has provisionally taken back from the merchant, because the money of a settled capture has not reached Adyen.
-    /// A report line `SettledReversed` of €100 raises this amount to €100. A later settlement or `CaptureFailed` line of €100 lowers it to
-    /// 0.
+    /// The amount that Adyen has provisionally taken back from the merchant, because the money of a settled capture has
+    /// not reached Adyen. A report line `SettledReversed` of €100 raises this amount to €100. A later settlement or
+    /// `CaptureFailed` line of €100 lowers it to 0.
     uncleared_capture: Money,
     refunded: i64,
-    /// The id and amount, in minor units, of each refund that the acquiring bank has not confirmed yet (report line `RefundNotCleared`).
-    /// Until the bank confirms a refund of €30, Adyen credits the €30 back to the merchant.
+    /// The id and amount, in minor units, of each refund that the acquiring bank has not confirmed yet (report line
+    /// `RefundNotCleared`). Until the bank confirms a refund of €30, Adyen credits the €30 back to the merchant.
     uncleared_refunds: Vec<(String, i64)>,
     chargebacks: Chargebacks,
-    /// Each payout currency with the sum of Adyen's fees for the payment in that currency. The currencies are listed in the order in which
-    /// they first appear in the reports.
+    /// Each payout currency with the sum of Adyen's fees for the payment in that currency. The currencies are listed in
+    /// the order in which they first appear in the reports.
     fees: Vec<(String, i64)>,
 }
 
@@ -110,8 +111,8 @@ impl Sums {
         line.currency.clone_into(&mut self.currency);
     }
 
-    /// Adds a settlement. Money that Adyen has taken back before is not counted again: after 100 EUR were settled, taken back by a failed
-    /// capture and settled again, the settled sum is 100.
+    /// Adds a settlement. Money that Adyen has taken back before is not counted again: after 100 EUR were settled,
+    /// taken back by a failed capture and settled again, the settled sum is 100.
     fn settle(&mut self, line: &Line<'_>, amount: Money, at: Timestamp) -> Option<()> {
         let rest = deduct(&mut self.uncleared_capture, amount);
         let new = deduct(&mut self.failed, rest);
@@ -126,8 +127,9 @@ impl Sums {
         Some(())
     }
 
-    /// Removes a refund from the list of refunds that the acquiring bank has not confirmed yet, matching it by the report line's id and by
-    /// `amount`. Returns `true` if the refund was in the list, which means that the sums already include it.
+    /// Removes a refund from the list of refunds that the acquiring bank has not confirmed yet, matching it by the
+    /// report line's id and by `amount`. Returns `true` if the refund was in the list, which means that the sums
+    /// already include it.
     fn clear_refund(&mut self, line: &Line<'_>, amount: i64) -> bool {
         let mut uncleared = self.uncleared_refunds.iter();
         let found = uncleared.position(|(id, credited)| id == line.own_id() && *credited == amount);
@@ -160,8 +162,8 @@ impl Sums {
         Some(())
     }
 
-    /// Adds a failed capture or refund to the payment's list of failures. If the same capture or refund has failed before and was then
-    /// retried successfully, the new failure replaces the earlier one.
+    /// Adds a failed capture or refund to the payment's list of failures. If the same capture or refund has failed
+    /// before and was then retried successfully, the new failure replaces the earlier one.
     fn fail(&mut self, cause: SuspensionCause, line: &Line<'_>, amount: Money, at: Timestamp) {
         let id = line.own_id().to_owned();
         let is_earlier = |it: &ListedFailure| {
@@ -188,8 +190,8 @@ impl Sums {
         let lost = lost.filter(|it| it.status == DisputeStatus::ChargedBack);
         let disputed = lost.fold(Money::ZERO, |sum, it| sum.saturating_add(it.amount));
         if self.failed.is_positive() {
-            // The amount includes what was refunded. If 30 EUR of 100 were refunded, the bounce still has 100, so that the 30 become no
-            // debt if their refund fails too.
+            // The amount includes what was refunded. If 30 EUR of 100 were refunded, the bounce still has 100, so that
+            // the 30 become no debt if their refund fails too.
             disputes.push(Dispute {
                 amount: self.failed,
                 ..Dispute::bounce(&reference, "")

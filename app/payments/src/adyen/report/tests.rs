@@ -1,5 +1,6 @@
-//! Goal: a payment's balance is the sum of all its lines in Adyen's settlement reports, even those of unknown types. Its captured and
-//! refunded totals, which are posted after a restore, leave out provisional movements, such as a refund that has not cleared.
+//! Goal: a payment's balance is the sum of all its lines in Adyen's settlement reports, even those of unknown types.
+//! Its captured and refunded totals, which are posted after a restore, leave out provisional movements, such as a
+//! refund that has not cleared.
 
 use ledger::payments::DisputeStatus::{self, Bounced, ChargedBack, Won};
 use ledger::payments::SuspensionCause::{CaptureFailed, RefundFailed};
@@ -8,7 +9,8 @@ use ledger::{Money, Timestamp};
 use crate::adyen::tests::standin::{CLUSTER, StandIn, now, settings};
 use crate::{Fee, ListedPayment, Settlement};
 
-/// A line of a test settlement report: its type, Adyen's id of the capture, refund or dispute, and the credited amount in euros.
+/// A line of a test settlement report: its type, Adyen's id of the capture, refund or dispute, and the credited amount
+/// in euros.
 type Line = (&'static str, &'static str, i64);
 
 const SETTLED: Line = ("Settled", "C", 100);

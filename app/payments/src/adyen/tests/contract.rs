@@ -1,8 +1,9 @@
-//! Goal: Adyen's API accepts the gateway's requests, and our stand-in for Adyen answers as the real service does. The gateway and the
-//! stand-in calculate webhook signatures as Adyen does.
+//! Goal: Adyen's API accepts the gateway's requests, and our stand-in for Adyen answers as the real service does. The
+//! gateway and the stand-in calculate webhook signatures as Adyen does.
 //!
-//! Method: the TypeScript compiler checks all requests, answers and webhooks against the types of Adyen's own client (npm package
-//! `@adyen/api-library`). The client's signature validator then checks both valid and altered webhooks. No request is sent to Adyen.
+//! Method: the TypeScript compiler checks all requests, answers and webhooks against the types of Adyen's own client
+//! (npm package `@adyen/api-library`). The client's signature validator then checks both valid and altered webhooks. No
+//! request is sent to Adyen.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -16,10 +17,12 @@ use super::standin::{CLUSTER, Exchange, NOW, StandIn, call, now, read, settings}
 use crate::GatewayAnswer;
 use crate::typescript::{COMPILER, compile, run};
 
-/// Two releases of Adyen's npm client: the last one for the API version that the gateway uses, and a newer one with a stricter validator.
+/// Two releases of Adyen's npm client: the last one for the API version that the gateway uses, and a newer one with a
+/// stricter validator.
 const PACKAGES: &str = "@adyen/api-library@31.0.0 adyen-newer@npm:@adyen/api-library@32.3.0";
 
-/// For each endpoint that the gateway calls: its file in Adyen's npm client, its path, and the types of its request and response.
+/// For each endpoint that the gateway calls: its file in Adyen's npm client, its path, and the types of its request and
+/// response.
 #[rustfmt::skip] // it is a table
 const ENDPOINTS: [(&str, &str, &str, &str); 6] = [
     ("paymentsApi", "/sessions", "CreateCheckoutSessionRequest", "CreateCheckoutSessionResponse"),

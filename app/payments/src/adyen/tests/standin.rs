@@ -116,8 +116,8 @@ impl StandIn {
         self.account().pay(&url.0, method).expect("a page").payment
     }
 
-    /// Plays a scenario that makes every gateway call, and causes every kind of webhook event and settlement report line. Returns the
-    /// payment ids of four test orders:
+    /// Plays a scenario that makes every gateway call, and causes every kind of webhook event and settlement report
+    /// line. Returns the payment ids of four test orders:
     ///
     /// 1. A payment that is refunded in parts.
     /// 2. A payment that ends with a lost chargeback.

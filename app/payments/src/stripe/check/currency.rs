@@ -13,8 +13,8 @@ use crate::{Finding, PaymentCall};
 const PAYABLE: Money = Money(10_000_000);
 
 impl Stripe {
-    /// Checks that Stripe accepts payments in a currency. It sends the parameters of a real payment, but with an amount that is too
-    /// small and a token that does not exist, so nothing is charged.
+    /// Checks that Stripe accepts payments in a currency. It sends the parameters of a real payment, but with an amount
+    /// that is too small and a token that does not exist, so nothing is charged.
     pub(super) async fn check_currency(&self, currency: &str) -> Finding {
         let finding = |verdict, text: String| Finding::new(verdict, "currency", format!("{currency}: {text}"));
         let call = PaymentCall {

@@ -32,9 +32,9 @@ impl Stripe {
         }
     }
 
-    /// Creates a token with the publishable key, as a buyer's browser does, and reads it with the secret key. Stripe shows a token only to
-    /// the account that has created it. The token stands for a made-up id number, the one kind that needs no card or bank account
-    /// (<https://docs.stripe.com/api/tokens/create_pii>).
+    /// Creates a token with the publishable key, as a buyer's browser does, and reads it with the secret key. Stripe
+    /// shows a token only to the account that has created it. The token stands for a made-up id number, the one kind
+    /// that needs no card or bank account (<https://docs.stripe.com/api/tokens/create_pii>).
     pub(super) async fn check_key_pair(&self) -> Finding {
         let finding = |verdict, text: String| Finding::new(verdict, "key pair", text);
         let wrong = |why: &str| finding(Stops, format!("payments.publishable_key: {why}"));

@@ -1,5 +1,5 @@
-//! The payment methods that are switched on in Stripe's dashboard (<https://docs.stripe.com/api/payment_method_configurations>), compared
-//! with those that the shop offers.
+//! The payment methods that are switched on in Stripe's dashboard
+//! (<https://docs.stripe.com/api/payment_method_configurations>), compared with those that the shop offers.
 
 use serde_json::Value;
 
@@ -28,8 +28,8 @@ impl Stripe {
         Ok((!names.is_empty()).then_some(names))
     }
 
-    /// Whether the dashboard's switch is reason enough to offer a method. A direct debit also needs an entry in `payments.methods`,
-    /// because its tickets are issued before the money is certain.
+    /// Whether the dashboard's switch is reason enough to offer a method. A direct debit also needs an entry in
+    /// `payments.methods`, because its tickets are issued before the money is certain.
     fn follows_dashboard(&self, method: &Method) -> bool {
         let alone = [method.name.to_owned()];
         let can_work = chosen(Some(&alone), self.is_live, &self.shop_url).is_ok();

@@ -1,8 +1,8 @@
 //! Readiness check of a Stripe account before a sale (`usher payments check`).
 //!
-//! The check charges and refunds nothing, and creates only the token of `keys.rs`. Each other request either only reads, or deliberately
-//! names a payment, token or amount that Stripe must reject. A rejected request still tests the API key's permissions, because Stripe
-//! checks permissions first.
+//! The check charges and refunds nothing, and creates only the token of `keys.rs`. Each other request either only
+//! reads, or deliberately names a payment, token or amount that Stripe must reject. A rejected request still tests the
+//! API key's permissions, because Stripe checks permissions first.
 //!
 //! `registration.rs` is not a part of the check: it creates the webhook that the check expects.
 
@@ -28,11 +28,12 @@ use crate::Verdict::{NotChecked, Stops, Warning, Works};
 use crate::check::is_outage;
 use crate::{Finding, KeyCheck, Verdict};
 
-/// A made-up value that the account check uses for ids and idempotency keys in its test requests. No object at Stripe has this id.
+/// A made-up value that the account check uses for ids and idempotency keys in its test requests. No object at Stripe
+/// has this id.
 const NOTHING: &str = "usher_check";
 const NO_ANSWER: &str = "Stripe does not answer";
-/// The requests that test the permissions of a restricted API key. Each row has the HTTP method, the path, the form body, the permission,
-/// and what does not work without that permission.
+/// The requests that test the permissions of a restricted API key. Each row has the HTTP method, the path, the form
+/// body, the permission, and what does not work without that permission.
 #[rustfmt::skip] // it is a table
 const RIGHTS: [(&str, &str, &str, &str, Verdict, &str); 6] = [
     ("POST", "/v1/payment_intents/pi_usher_check/cancel", "", "payment_intent_write", Stops, "buyers cannot pay"),
@@ -79,7 +80,8 @@ impl Stripe {
         findings
     }
 
-    /// The checks that a running node repeats: Stripe can pause an account or disable a webhook while the keys stay valid.
+    /// The checks that a running node repeats: Stripe can pause an account or disable a webhook while the keys stay
+    /// valid.
     pub(super) async fn check_standing(&self) -> KeyCheck {
         let mut findings = Vec::new();
         if self.is_live {
@@ -110,8 +112,9 @@ impl Stripe {
         }
     }
 
-    /// Sends one request to Stripe while checking an account's setup, and classifies the reply as done, refused or forbidden. `right` names
-    /// the permission that the API key needs for the request. Returns `None` as [`Self::send_as`] does.
+    /// Sends one request to Stripe while checking an account's setup, and classifies the reply as done, refused or
+    /// forbidden. `right` names the permission that the API key needs for the request. Returns `None` as
+    /// [`Self::send_as`] does.
     async fn ask(&self, method: &str, path: &str, form: &str, right: &str) -> Option<Reply> {
         let (status, body) = self.send_as(&self.authorization, method, path, form).await?;
         Some(match (status, missing_right(&body, right)) {
@@ -122,7 +125,8 @@ impl Stripe {
         })
     }
 
-    /// Returns `None` if Stripe does not answer, has an outage, or if the error is that of a proxy. None of these is a fault of the key.
+    /// Returns `None` if Stripe does not answer, has an outage, or if the error is that of a proxy. None of these is a
+    /// fault of the key.
     async fn send_as(&self, authorization: &str, method: &str, path: &str, form: &str) -> Option<(u16, Value)> {
         let request = Request {
             method,
@@ -135,8 +139,8 @@ impl Stripe {
         (is_from_stripe && !is_outage(status)).then_some((status, body))
     }
 
-    /// Fetches a Stripe resource that the account check needs but a sale does not. If the request fails, the result is a `NotChecked`
-    /// finding about `subject`.
+    /// Fetches a Stripe resource that the account check needs but a sale does not. If the request fails, the result is
+    /// a `NotChecked` finding about `subject`.
     async fn look(&self, subject: &'static str, path: &str, right: &str) -> Result<Value, Finding> {
         let reply = self.ask("GET", path, "", right).await;
         resource_of(reply).map_err(|why| Finding::new(NotChecked, subject, why))
@@ -158,7 +162,8 @@ impl Stripe {
         missing
     }
 
-    /// Checks that Stripe lets the account take payments. Also returns the account's default currency, if it could be read.
+    /// Checks that Stripe lets the account take payments. Also returns the account's default currency, if it could be
+    /// read.
     async fn check_profile(&self) -> (Finding, Option<String>) {
         let account = match self.look("account", "/v1/account", "connected_account_read").await {
             Ok(account) => account,
@@ -189,7 +194,8 @@ fn resource_of(reply: Option<Reply>) -> Result<Value, String> {
     }
 }
 
-/// The message of a Stripe error, cut to 300 characters. It is safe to print: Stripe shows only the last characters of a key.
+/// The message of a Stripe error, cut to 300 characters. It is safe to print: Stripe shows only the last characters of
+/// a key.
 fn message_of(body: &Value) -> String {
     let message = body["error"]["message"].as_str();
     let message = message.map_or_else(|| reason_of(body), str::to_owned);

@@ -1,8 +1,8 @@
 //! Creation of the shop's webhook endpoint (<https://docs.stripe.com/api/webhook_endpoints>).
 //!
-//! Stripe reveals an endpoint's secret only when it creates the endpoint, so one from an interrupted attempt cannot be used. Each attempt
-//! creates a new endpoint, and then deletes the earlier ones with the same URL. Their metadata names the shop that has created them: a
-//! second setup for the same domain must not take the webhook of the shop that sells.
+//! Stripe reveals an endpoint's secret only when it creates the endpoint, so one from an interrupted attempt cannot be
+//! used. Each attempt creates a new endpoint, and then deletes the earlier ones with the same URL. Their metadata names
+//! the shop that has created them: a second setup for the same domain must not take the webhook of the shop that sells.
 
 use serde_json::Value;
 
@@ -16,7 +16,8 @@ const PATH: &str = "/v1/webhook_endpoints";
 const RIGHT: &str = "webhook_write";
 /// The metadata field with the id of the shop's origin cluster.
 const SHOP: &str = "usher_cluster";
-/// The metadata field of the endpoints of release 0.6.0. New endpoints omit it, because that release deletes all that have it.
+/// The metadata field of the endpoints of release 0.6.0. New endpoints omit it, because that release deletes all that
+/// have it.
 const UNNAMED: &str = "usher_webhook";
 
 impl Stripe {
@@ -68,7 +69,8 @@ impl Stripe {
         })
     }
 
-    /// The least permission with which an endpoint is deleted. `None` if a person has added it, so that it is never deleted.
+    /// The least permission with which an endpoint is deleted. `None` if a person has added it, so that it is never
+    /// deleted.
     pub(super) fn needed_to_delete(&self, endpoint: &Value) -> Option<Replace> {
         let metadata = &endpoint["metadata"];
         match metadata[SHOP].as_str() {

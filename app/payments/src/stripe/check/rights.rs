@@ -1,4 +1,5 @@
-//! Rights of restricted keys, by the names that Stripe's dashboard shows (<https://docs.stripe.com/keys/permissions-reference>).
+//! Rights of restricted keys, by the names that Stripe's dashboard shows
+//! (<https://docs.stripe.com/keys/permissions-reference>).
 
 use serde_json::Value;
 
@@ -26,8 +27,8 @@ pub(super) fn dashboard_name(right: &str) -> String {
     format!("the right {name} ({access})")
 }
 
-/// The dashboard name of the permission that a Stripe error reports as missing; `None` if it names none. Among several alternatives,
-/// `expected` is preferred.
+/// The dashboard name of the permission that a Stripe error reports as missing; `None` if it names none. Among several
+/// alternatives, `expected` is preferred.
 pub(super) fn missing_right(body: &Value, expected: &str) -> Option<String> {
     let message = body["error"]["message"].as_str()?;
     let words = message.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_');

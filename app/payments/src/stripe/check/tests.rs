@@ -19,8 +19,8 @@ use crate::{
 
 const URL: &str = "https://shop.example/webhooks/payments/stripe";
 const RESTRICTED: &str = "rk_test_1";
-/// The permissions of the restricted Stripe API key in these tests. They are those that `docs/operators/payments.md` lists, plus those that
-/// only Usher's check of the Stripe account needs.
+/// The permissions of the restricted Stripe API key in these tests. They are those that `docs/operators/payments.md`
+/// lists, plus those that only Usher's check of the Stripe account needs.
 const RIGHTS: [&str; 11] = [
     "payment_intent_write",
     "charge_write",

@@ -7,12 +7,13 @@ use crate::Finding;
 use crate::Verdict::{Warning, Works};
 use crate::stripe::Stripe;
 
-/// The supported digital wallets. Each pair has the wallet's name in Stripe's API and its display name, such as "Apple Pay".
+/// The supported digital wallets. Each pair has the wallet's name in Stripe's API and its display name, such as "Apple
+/// Pay".
 const WALLETS: [(&str, &str); 2] = [("apple_pay", "Apple Pay"), ("google_pay", "Google Pay")];
 
 impl Stripe {
-    /// Checks that Apple Pay and Google Pay are active for the shop's domain. Returns `None` if the shop does not offer card payments or
-    /// does not use HTTPS, because both wallets need cards and HTTPS.
+    /// Checks that Apple Pay and Google Pay are active for the shop's domain. Returns `None` if the shop does not offer
+    /// card payments or does not use HTTPS, because both wallets need cards and HTTPS.
     pub(super) async fn check_wallets(&self) -> Option<Finding> {
         self.methods.iter().find(|method| method.name == "card")?;
         let shop = Url::parse(&self.shop_url).ok();

@@ -90,7 +90,8 @@ impl Stripe {
         findings
     }
 
-    /// Checks the format of the webhook secrets. Their values cannot be compared, because Stripe shows them only in the dashboard.
+    /// Checks the format of the webhook secrets. Their values cannot be compared, because Stripe shows them only in the
+    /// dashboard.
     pub(super) fn check_webhook_secret(&self) -> Finding {
         let is_secret = |secret: &Vec<u8>| {
             let rest = secret.strip_prefix(b"whsec_");

@@ -6,8 +6,8 @@ use serde_json::json;
 use super::*;
 use crate::Fee;
 
-/// Stripe's fee for a payment is listed in the currency in which Stripe has taken the fee. For example, a payment in euros has a fee in
-/// pounds if the Stripe account is paid out in pounds.
+/// Stripe's fee for a payment is listed in the currency in which Stripe has taken the fee. For example, a payment in
+/// euros has a fee in pounds if the Stripe account is paid out in pounds.
 #[tokio::test]
 async fn fees_are_listed_in_the_currency_in_which_they_are_taken() {
     let mut paid = intent("succeeded");

@@ -52,7 +52,8 @@ async fn the_order_of_a_dispute_is_looked_up_and_an_outage_is_not_taken_for_a_fo
 #[tokio::test]
 async fn the_present_state_of_a_dispute_replaces_that_of_its_webhook() {
     use DisputeStatus::{ChargedBack, Won};
-    /// A dispute's balance transactions, each as amount and exchange rate. The rate is 0 for the dispute's own currency.
+    /// A dispute's balance transactions, each as amount and exchange rate. The rate is 0 for the dispute's own
+    /// currency.
     type Transactions = &'static [(i64, f64)];
     #[rustfmt::skip] // one row a line
     let rows: [(&str, Transactions, _); 10] = [

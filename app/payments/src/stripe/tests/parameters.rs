@@ -149,8 +149,8 @@ async fn what_stripe_cannot_charge_is_known_without_a_call() {
     assert!(seen.lock().unwrap().is_empty());
 }
 
-/// The checkout page must be allowed to load resources from the origins that Stripe's payment form needs. The expected origins are taken
-/// from Stripe's security guide.
+/// The checkout page must be allowed to load resources from the origins that Stripe's payment form needs. The expected
+/// origins are taken from Stripe's security guide.
 #[test]
 fn the_page_may_load_what_the_form_needs() {
     let Checkout::Form(form) = gateway("http://127.0.0.1:9").checkout() else {
@@ -169,9 +169,9 @@ fn the_page_may_load_what_the_form_needs() {
     assert!(form.module.contains(r#"wallets: { link: "never" }"#));
 }
 
-/// If the response to a payment request was lost long ago, the gateway searches for the payment in Stripe's list of payments. The search is
-/// limited to the period in which the payment can have been created: from the opening of the order until the expiry of the request's
-/// idempotency key.
+/// If the response to a payment request was lost long ago, the gateway searches for the payment in Stripe's list of
+/// payments. The search is limited to the period in which the payment can have been created: from the opening of the
+/// order until the expiry of the request's idempotency key.
 #[tokio::test]
 async fn an_old_payment_is_searched_in_the_days_in_which_it_can_have_been_made() {
     let key = crate::payment_key(

@@ -1,5 +1,5 @@
-//! Adyen in the failure matrix: the real gateway runs against a stand-in for Adyen. Scripted faults drop calls or their answers, and
-//! determine what buyers do on the hosted payment page.
+//! Adyen in the failure matrix: the real gateway runs against a stand-in for Adyen. Scripted faults drop calls or their
+//! answers, and determine what buyers do on the hosted payment page.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
@@ -55,8 +55,8 @@ pub(super) fn gateway(provider: &Arc<Provider>) -> Arc<dyn PaymentGateway> {
     gateway.unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// A shared gateway that verifies and parses the webhooks of the Adyen stand-in. One gateway is enough, because all test accounts use the
-/// same signing key.
+/// A shared gateway that verifies and parses the webhooks of the Adyen stand-in. One gateway is enough, because all
+/// test accounts use the same signing key.
 static READER: LazyLock<Arc<dyn PaymentGateway>> = LazyLock::new(|| StandIn::new().gateway(&settings(CLUSTER)));
 
 struct Server(Arc<Provider>);
@@ -143,8 +143,8 @@ impl Hosted {
 }
 
 impl Provider {
-    /// Simulates sending the buyer to a hosted payment page, so that the buyer can pay there. Tests with a ledger call this only after the
-    /// ledger has recorded the page's URL.
+    /// Simulates sending the buyer to a hosted payment page, so that the buyer can pay there. Tests with a ledger call
+    /// this only after the ledger has recorded the page's URL.
     pub(super) fn visit(&self, page: &str) {
         if let Some(hosted) = &mut self.lock().adyen {
             hosted.buyers.get_mut(page).expect("a page").has_page = true;
@@ -157,8 +157,8 @@ impl Provider {
     }
 }
 
-/// Simulates the reconciliation after a restore from a backup. It reports a successful capture for each payment that has captured,
-/// unrefunded money in Adyen's settlement reports. Does nothing for other providers.
+/// Simulates the reconciliation after a restore from a backup. It reports a successful capture for each payment that
+/// has captured, unrefunded money in Adyen's settlement reports. Does nothing for other providers.
 pub(super) fn reconcile(provider: &Arc<Provider>) {
     if !provider.kind.is_adyen() {
         return;
@@ -178,7 +178,8 @@ pub(super) fn reconcile(provider: &Arc<Provider>) {
     }
 }
 
-/// Converts an Adyen webhook event into the ledger command that records its result. Returns `None` if there is nothing to record.
+/// Converts an Adyen webhook event into the ledger command that records its result. Returns `None` if there is nothing
+/// to record.
 pub(super) fn record(event: &ProviderEvent, ledger: &Ledger, order: OrderId) -> Option<Command> {
     let Resolution::Notices(notices) = event.resolve(ledger, order, CLUSTER, ledger.now()) else {
         panic!("{event:?} names its call");
@@ -207,8 +208,8 @@ impl State {
         self.at_adyen(Hosted::let_buyers_act);
     }
 
-    /// Runs `change` on the Adyen stand-in. Then queues the webhooks that the change has caused, and updates the test's copy of the
-    /// payments. Returns `None` if the provider under test is not Adyen.
+    /// Runs `change` on the Adyen stand-in. Then queues the webhooks that the change has caused, and updates the test's
+    /// copy of the payments. Returns `None` if the provider under test is not Adyen.
     fn at_adyen<T>(&mut self, change: impl FnOnce(&mut Hosted) -> T) -> Option<T> {
         let mut hosted = self.adyen.take()?;
         hosted.account.now_ms = self.now_ms;

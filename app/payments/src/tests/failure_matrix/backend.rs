@@ -18,8 +18,8 @@ use crate::{ProviderState, RetryTerms};
 pub(super) struct OneLedger {
     pub(super) ledger: Mutex<Ledger>,
     pub(super) now_ms: AtomicU64,
-    /// If set, the next command that records a provider's answer is applied to the ledger, but the payment worker is told that its outcome
-    /// is unknown.
+    /// If set, the next command that records a provider's answer is applied to the ledger, but the payment worker is
+    /// told that its outcome is unknown.
     pub(super) lose_record: AtomicBool,
     /// Whether the simulated provider's webhooks arrive before its answer to the call that has caused them.
     pub(super) webhooks_first: bool,
@@ -58,7 +58,8 @@ impl OneLedger {
         }
     }
 
-    /// The check before a refund, as far as it concerns the provider: records the refunds of an order's payment, if that can be read.
+    /// The check before a refund, as far as it concerns the provider: records the refunds of an order's payment, if
+    /// that can be read.
     pub(super) fn read_payment(&self, order: OrderId) {
         let gateway = gateway(&self.provider);
         if !gateway.terms().can_look_up {

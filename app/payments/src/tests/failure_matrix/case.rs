@@ -29,12 +29,12 @@ const EVENT: EventId = EventId(7);
 const BUYER: BuyerId = BuyerId(9);
 /// The price of the test order, which has two seats at 50.00 each.
 const PRICE: u64 = 10_000;
-/// The simulated time between two rounds of a test case, in milliseconds. In each round, the payment worker makes the calls to the provider
-/// that are due.
+/// The simulated time between two rounds of a test case, in milliseconds. In each round, the payment worker makes the
+/// calls to the provider that are due.
 const ROUND_MS: u64 = 61_000;
 const BEGINNING: Timestamp = Timestamp(1_000_000);
-/// The number of times that a test case advances the simulated clock and runs the payment worker. It is high enough for all deadlines of
-/// the test order to pass.
+/// The number of times that a test case advances the simulated clock and runs the payment worker. It is high enough for
+/// all deadlines of the test order to pass.
 const ROUNDS: u64 = 80;
 /// One day in milliseconds. The simulated payment providers forget an idempotency key after this time.
 const DAY_MS: u64 = 86_400_000;
@@ -43,7 +43,8 @@ const DAY_MS: u64 = 86_400_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Crash {
     None,
-    /// The payment worker crashes before one of its calls reaches the provider. The value is the sequence number of that call.
+    /// The payment worker crashes before one of its calls reaches the provider. The value is the sequence number of
+    /// that call.
     Before(usize),
     After(usize),
     /// The worker crashes after the call's answer is recorded in the log, but before the worker learns that.
@@ -67,7 +68,8 @@ fn plan() -> EventPlan {
     examples::event(EVENT, vec![section])
 }
 
-/// Builds the initial ledger of a test case at the given cluster version. It contains one order, whose payment has just begun.
+/// Builds the initial ledger of a test case at the given cluster version. It contains one order, whose payment has just
+/// begun.
 fn beginning(version: u16, at: Timestamp) -> Ledger {
     let mut ledger = Ledger::new(SHARD);
     let seats = SeatList::new(&[SeatNo(0), SeatNo(1)]).expect("two seats");
@@ -154,8 +156,8 @@ impl Case {
         case
     }
 
-    /// Runs the payment worker to make the due provider calls. After a simulated crash, the next worker starts with no memory of the
-    /// previous one.
+    /// Runs the payment worker to make the due provider calls. After a simulated crash, the next worker starts with no
+    /// memory of the previous one.
     fn work(&self, workers: usize) {
         let (metrics, provider) = (PaymentMetrics::default(), &self.backend.provider);
         provider.lock().now_ms = self.backend.now_ms.load(Ordering::Relaxed);
@@ -262,7 +264,8 @@ impl Case {
         self.backend.provider.forget_keys();
     }
 
-    /// Plays one simulated minute: buyers and organizers act, the worker makes its calls, webhooks arrive, and the clock advances.
+    /// Plays one simulated minute: buyers and organizers act, the worker makes its calls, webhooks arrive, and the
+    /// clock advances.
     fn round(&self) {
         self.work(1);
         let page = self.read(|ledger| Some(ledger.order(order())?.buyer_action()?.url.clone()));
@@ -304,7 +307,8 @@ impl Case {
         }
     }
 
-    /// Plays the scenario like [`Self::play`], and returns the gateway's requests to the Stripe stand-in together with their answers.
+    /// Plays the scenario like [`Self::play`], and returns the gateway's requests to the Stripe stand-in together with
+    /// their answers.
     pub(super) fn play_and_note(&mut self, actions: &[(u64, Action)]) -> Vec<(Call, Answer)> {
         self.note_calls(true);
         self.play(actions);
@@ -318,8 +322,8 @@ impl Case {
         std::mem::take(&mut account.calls)
     }
 
-    /// Checks at the end of a test case that the simulated provider's payments agree with the ledger, and returns the order's final
-    /// outcome.
+    /// Checks at the end of a test case that the simulated provider's payments agree with the ledger, and returns the
+    /// order's final outcome.
     pub(super) fn end(&self) -> Result<End, String> {
         let due = self.read(|ledger| ledger.payments_due(1));
         if let Some(due) = due.first() {
@@ -364,8 +368,8 @@ impl Case {
         }
     }
 
-    /// Redelivers the provider's webhooks to a copy of this test case, runs the worker, and returns the outcome. `order` lists the indexes
-    /// of the webhooks in the sequence of their delivery.
+    /// Redelivers the provider's webhooks to a copy of this test case, runs the worker, and returns the outcome.
+    /// `order` lists the indexes of the webhooks in the sequence of their delivery.
     pub(super) fn repeat_webhooks(&self, order: &[usize]) -> Result<End, String> {
         let state = self.backend.provider.lock().clone();
         let again = Self {

@@ -1,9 +1,9 @@
-//! Goal: at most one charge per order, and no charge without seats (P4), whatever goes wrong between this node, the payment
-//! provider, the buyer and the bank.
+//! Goal: at most one charge per order, and no charge without seats (P4), whatever goes wrong between this node, the
+//! payment provider, the buyer and the bank.
 //!
-//! Method: every row of the table is a failure. It is played with the real worker and the real ledger against every kind of
-//! provider, with a crash of the worker before and after each of its calls and while it records an answer, and with webhooks
-//! that arrive before the answers, after them, and afterwards again in every order.
+//! Method: every row of the table is a failure. It is played with the real worker and the real ledger against every
+//! kind of provider, with a crash of the worker before and after each of its calls and while it records an answer, and
+//! with webhooks that arrive before the answers, after them, and afterwards again in every order.
 
 mod adyen;
 mod backend;
@@ -36,7 +36,8 @@ pub(crate) fn calls_to_stripe() -> Vec<(Call, Answer)> {
 /// The largest number of webhooks for which every permutation of their arrival is played.
 const PERMUTED_MAX: usize = 6;
 
-/// All permutations of `count` items. For more than [`PERMUTED_MAX`] items, only the forward and the backward order are returned.
+/// All permutations of `count` items. For more than [`PERMUTED_MAX`] items, only the forward and the backward order are
+/// returned.
 fn permutations(count: usize) -> Vec<Vec<usize>> {
     let forwards: Vec<usize> = (0..count).collect();
     if count > PERMUTED_MAX {
@@ -56,8 +57,8 @@ fn permutations(count: usize) -> Vec<Vec<usize>> {
     }
     all
 }
-/// Lists the worker crashes to test. For each of the first eight provider calls, the worker crashes before the call, after the call, or
-/// while the answer is recorded.
+/// Lists the worker crashes to test. For each of the first eight provider calls, the worker crashes before the call,
+/// after the call, or while the answer is recorded.
 fn crashes(calls: usize) -> impl Iterator<Item = Crash> {
     let calls = 0..calls.min(8);
     calls.flat_map(|at| [Crash::Before(at), Crash::After(at), Crash::Recorded(at)])
@@ -108,8 +109,8 @@ fn every_failure_ends_with_one_charge_and_seats_or_with_neither() {
     assert!(wrong.is_empty(), "{} wrong:\n{}", wrong.len(), wrong.join("\n"));
 }
 
-/// Regression: orders opened below cluster version 3 do not record when they were opened. Such orders were mistaken for very old ones, and
-/// their payments were declined without a call to the provider.
+/// Regression: orders opened below cluster version 3 do not record when they were opened. Such orders were mistaken for
+/// very old ones, and their payments were declined without a call to the provider.
 #[test]
 fn an_order_of_an_earlier_cluster_version_is_paid() {
     let mut case = Case::of_earlier_version(Kind::Reserves);

@@ -1,8 +1,8 @@
 //! Goal: the gateways of the sandbox, Stripe and Adyen all keep the promises of [`PaymentGateway`].
 //!
 //! Method: the same scenario runs against each gateway, without a ledger. It relies only on the trait and on
-//! [`GatewayTerms`](crate::GatewayTerms). Every call is made three times: first the answer is lost, then the request is lost, and finally
-//! the call is answered.
+//! [`GatewayTerms`](crate::GatewayTerms). Every call is made three times: first the answer is lost, then the request is
+//! lost, and finally the call is answered.
 
 use std::sync::Arc;
 
@@ -62,8 +62,8 @@ impl Port {
         answer.now_or_never().expect("no waiting")
     }
 
-    /// Repeats a gateway call through simulated network faults until `step` has succeeded. Returns the payment's id, taken from the
-    /// provider's answer or from the webhook that reports the result.
+    /// Repeats a gateway call through simulated network faults until `step` has succeeded. Returns the payment's id,
+    /// taken from the provider's answer or from the webhook that reports the result.
     fn carry_out(&self, step: PaymentStep, call: &PaymentCall) -> PaymentRef {
         for fault in [Fault::AnswerLost, Fault::Lost] {
             let answer = self.answer(step, call, fault);

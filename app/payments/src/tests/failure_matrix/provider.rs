@@ -4,7 +4,8 @@
 //! - It takes the money at once, as many bank transfer methods do.
 //! - It only acknowledges each request, and reports the result later by webhook.
 //!
-//! Stripe and Adyen have their own stand-ins (`stripe.rs`, `adyen.rs`), whose payments are copied into this provider's state.
+//! Stripe and Adyen have their own stand-ins (`stripe.rs`, `adyen.rs`), whose payments are copied into this provider's
+//! state.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::{Mutex, MutexGuard};
@@ -31,7 +32,8 @@ pub(super) enum Kind {
     Reserves,
     TakesAtOnce,
     ReportsLater,
-    /// The test uses the real gateway for Usher's sandbox provider, and the simulated provider answers the gateway's HTTP requests.
+    /// The test uses the real gateway for Usher's sandbox provider, and the simulated provider answers the gateway's
+    /// HTTP requests.
     Sandbox,
     /// Stripe's gateway, with the stand-in of Stripe. The buyer pays by card.
     Stripe,
@@ -71,9 +73,11 @@ pub(super) enum Fault {
     Lost,
     /// The provider carries the call out, and its answer is lost.
     AnswerLost,
-    /// The provider does not carry out the call. It answers with an error, and repeats that error for the same idempotency key.
+    /// The provider does not carry out the call. It answers with an error, and repeats that error for the same
+    /// idempotency key.
     Error,
-    /// The provider carries out the call but answers with an error, and repeats that error for the same idempotency key.
+    /// The provider carries out the call but answers with an error, and repeats that error for the same idempotency
+    /// key.
     ErrorDone,
     /// The provider answers that another call with the same idempotency key is still running.
     Conflict,
@@ -102,24 +106,27 @@ pub(super) struct State {
     pub(super) payments: BTreeMap<String, Payment>,
     /// The scripted faults that will affect the next calls to the simulated provider.
     pub(super) faults: VecDeque<Fault>,
-    /// The idempotency keys of calls that the simulated provider has answered with an error. The provider answers every repetition of such
-    /// a call with the error again, until it forgets the key.
+    /// The idempotency keys of calls that the simulated provider has answered with an error. The provider answers every
+    /// repetition of such a call with the error again, until it forgets the key.
     pub(super) errors: BTreeSet<String>,
     pub(super) reports: Vec<Report>,
     /// All webhooks that the provider has created so far.
     pub(super) all_reports: Vec<Report>,
-    /// A bit mask of the webhooks to drop: webhook number `n` is lost if bit `n % 64` is set. Only the simulated Adyen resends lost
-    /// webhooks, after a day.
+    /// A bit mask of the webhooks to drop: webhook number `n` is lost if bit `n % 64` is set. Only the simulated Adyen
+    /// resends lost webhooks, after a day.
     pub(super) lost_reports: u64,
-    /// The ids of payments whose idempotency keys the simulated provider has forgotten, because they were made more than a day ago.
+    /// The ids of payments whose idempotency keys the simulated provider has forgotten, because they were made more
+    /// than a day ago.
     pub(super) forgotten: BTreeSet<String>,
     pub(super) calls: usize,
-    /// The account of Stripe's stand-in, if the provider is Stripe. That account has its own payments, faults and idempotency keys.
+    /// The account of Stripe's stand-in, if the provider is Stripe. That account has its own payments, faults and
+    /// idempotency keys.
     pub(super) stripe: Option<Account>,
     pub(super) adyen: Option<Hosted>,
     /// The number of events of the Stripe or Adyen stand-in that have already been turned into webhooks.
     pub(super) events_read: usize,
-    /// The pending payments that the simulated provider will decide later: each payment's id, and whether it will be authorized.
+    /// The pending payments that the simulated provider will decide later: each payment's id, and whether it will be
+    /// authorized.
     pub(super) decisions: Vec<(String, bool)>,
     /// The current time on the ledger's simulated clock, in milliseconds.
     pub(super) now_ms: u64,
@@ -140,7 +147,8 @@ pub(super) enum Content {
     Event(ProviderEvent),
 }
 
-/// Converts a webhook of the simulated payment provider into the ledger command that records it. `None` if there is nothing to record.
+/// Converts a webhook of the simulated payment provider into the ledger command that records it. `None` if there is
+/// nothing to record.
 pub(super) fn record(report: &Report, ledger: &Ledger) -> Option<Command> {
     let (order, key, content) = report;
     let order = text::parse_order(order).expect("an order of this test");
@@ -193,8 +201,8 @@ impl Provider {
         }
     }
 
-    /// Resolves the pending authorizations. Simulated buyers respond to their banks' requests for confirmation, and the provider approves
-    /// or declines the payments. Pending refunds succeed.
+    /// Resolves the pending authorizations. Simulated buyers respond to their banks' requests for confirmation, and the
+    /// provider approves or declines the payments. Pending refunds succeed.
     pub(super) fn decide(&self) {
         let mut state = self.lock();
         state.decide_at_stripe();
@@ -280,8 +288,8 @@ impl State {
         self.all_reports.push(report);
     }
 
-    /// Sends a webhook with the state of a payment that was just created, authorized or declined. If the simulated provider takes money at
-    /// once, it captures an authorized payment first.
+    /// Sends a webhook with the state of a payment that was just created, authorized or declined. If the simulated
+    /// provider takes money at once, it captures an authorized payment first.
     fn report_decision(&mut self, kind: Kind, id: &str) {
         let payment = self.payments.get_mut(id).expect("it was authorized");
         if kind == Kind::TakesAtOnce {

@@ -1,5 +1,5 @@
-//! Property test that pays orders under random sequences of failures. If a check fails, the test prints the shortest sequence that
-//! reproduces the problem.
+//! Property test that pays orders under random sequences of failures. If a check fails, the test prints the shortest
+//! sequence that reproduces the problem.
 
 use std::cell::Cell;
 

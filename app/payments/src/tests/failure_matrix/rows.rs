@@ -32,8 +32,8 @@ pub(super) struct Row {
     pub(super) failure: &'static str,
     pub(super) faults: &'static [Fault],
     pub(super) actions: &'static [(u64, Action)],
-    /// The allowed outcomes of the order. The first is the expected outcome if no worker crashes and the provider reserves money before it
-    /// captures.
+    /// The allowed outcomes of the order. The first is the expected outcome if no worker crashes and the provider
+    /// reserves money before it captures.
     pub(super) ends: &'static [End],
 }
 

@@ -1,5 +1,5 @@
-//! Adapters that let the failure scenarios run with the production gateways. For the sandbox's gateway, this module imitates the sandbox's
-//! HTTP API on top of the scripted test provider.
+//! Adapters that let the failure scenarios run with the production gateways. For the sandbox's gateway, this module
+//! imitates the sandbox's HTTP API on top of the scripted test provider.
 
 use std::sync::Arc;
 

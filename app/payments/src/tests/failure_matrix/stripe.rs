@@ -1,5 +1,5 @@
-//! Stripe in the failure matrix: the real gateway runs against a stand-in for Stripe. Scripted faults drop calls or their answers, and
-//! determine what banks and buyers do.
+//! Stripe in the failure matrix: the real gateway runs against a stand-in for Stripe. Scripted faults drop calls or
+//! their answers, and determine what banks and buyers do.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, LazyLock};
@@ -120,8 +120,8 @@ impl State {
         }
     }
 
-    /// Resolves the pending payments at the Stripe stand-in. Simulated buyers respond to their banks' requests for confirmation, and the
-    /// banks approve or decline the payments.
+    /// Resolves the pending payments at the Stripe stand-in. Simulated buyers respond to their banks' requests for
+    /// confirmation, and the banks approve or decline the payments.
     pub(super) fn decide_at_stripe(&mut self) {
         let Some(mut account) = self.stripe.take() else {
             return;
@@ -135,7 +135,8 @@ impl State {
         self.read_account(account);
     }
 
-    /// Queues webhooks for the new events of the Stripe stand-in, and updates the test's copy of the stand-in's payments.
+    /// Queues webhooks for the new events of the Stripe stand-in, and updates the test's copy of the stand-in's
+    /// payments.
     fn read_account(&mut self, account: Account) {
         for event in &account.events()[self.events_read..] {
             if let Notice::Payment(notice) = read_event(&**READER, &account, event) {
@@ -177,8 +178,8 @@ fn payment_of(intent: &Intent) -> (String, Payment) {
     (intent.id.clone(), payment)
 }
 
-/// A shared gateway that verifies and parses the webhooks of the Stripe stand-in. One gateway is enough, because all test accounts use the
-/// same signing secret.
+/// A shared gateway that verifies and parses the webhooks of the Stripe stand-in. One gateway is enough, because all
+/// test accounts use the same signing secret.
 static READER: LazyLock<Arc<dyn PaymentGateway>> = LazyLock::new(|| {
     let gateway = connect(&settings(), Box::new(StandIn::new()));
     gateway.unwrap_or_else(|error| panic!("{error}"))

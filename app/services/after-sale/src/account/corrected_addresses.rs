@@ -1,7 +1,7 @@
 //! Erasure of email addresses that a clerk has entered in place of the buyer's.
 //!
-//! Such an address is stored under the id of the order's buyer, so the people's store cannot find it for its owner. It is found here
-//! by decrypting all of them, which also covers those of earlier releases. Few orders have one.
+//! Such an address is stored under the id of the order's buyer, so the people's store cannot find it for its owner. It
+//! is found here by decrypting all of them, which also covers those of earlier releases. Few orders have one.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -66,8 +66,8 @@ pub(crate) async fn erase_of(context: &Context, owner: BuyerId) -> Result<(), Pr
     Ok(())
 }
 
-/// The orders that a clerk has opened with the address of `buyer` by mistake, and has corrected since. Each has the command that stores
-/// the correction again after `buyer` is erased, because it is deleted with the buyer's data.
+/// The orders that a clerk has opened with the address of `buyer` by mistake, and has corrected since. Each has the
+/// command that stores the correction again after `buyer` is erased, because it is deleted with the buyer's data.
 pub(crate) fn of_other_customers(
     context: &Context,
     buyer: BuyerId,
@@ -97,8 +97,8 @@ pub(crate) fn of_other_customers(
     Ok(commands)
 }
 
-/// Erases the addresses whose owners were erased after the entry: by an earlier release, below cluster version 6, or after the backup
-/// from which this cluster was restored.
+/// Erases the addresses whose owners were erased after the entry: by an earlier release, below cluster version 6, or
+/// after the backup from which this cluster was restored.
 pub async fn erase_left_over(context: &Context) -> Result<(), Problem> {
     for address in all(context).await? {
         if address.is_left_over(context)? {

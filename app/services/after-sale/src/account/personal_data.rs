@@ -140,8 +140,8 @@ pub async fn data(context: &Context, caller: Caller) -> Result<PersonData, Probl
     })
 }
 
-/// Checks that the person has bought no ticket whose name is locked. Without the name, the door could not tell them from a reseller's
-/// customer.
+/// Checks that the person has bought no ticket whose name is locked. Without the name, the door could not tell them
+/// from a reseller's customer.
 fn check_names_unused(context: &Context, person: BuyerId) -> Result<(), Problem> {
     let orders: Vec<OrderId> = read_people(&*context.backend, |people, _| {
         people.answers_of(person).map(|(order, _)| order).collect()

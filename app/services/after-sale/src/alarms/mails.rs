@@ -1,7 +1,8 @@
 //! The emails to the shop's own admins about its problems. The leader of the system group sends them.
 //!
-//! The catalogue records an email after it was queued, so only a change of the leader in between repeats it. A full disk refuses both
-//! entries. The email then goes directly to the mail server, and is recorded when there is space again.
+//! The catalogue records an email after it was queued, so only a change of the leader in between repeats it. A full
+//! disk refuses both entries. The email then goes directly to the mail server, and is recorded when there is space
+//! again.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,8 +24,8 @@ use crate::texts::AlarmsTexts;
 
 /// Pause after an attempt that has not reached all admins, or has found none.
 const RETRY_MS: u64 = 120_000;
-/// A new leader does not know how long a kind was listed before. If its episode has outlasted the delay by this time, it has returned
-/// too often for a restart.
+/// A new leader does not know how long a kind was listed before. If its episode has outlasted the delay by this time,
+/// it has returned too often for a restart.
 const RECURRING_MS: u64 = 2 * EPISODE_GAP_MS;
 /// The delay that is left for such a kind. The nodes of a cluster that was stopped find each other in this time.
 const RECURRING_DELAY_MS: u64 = 60_000;

@@ -1,4 +1,5 @@
-//! The feed for programs outside the cluster (P12, ADR 0091): cursors, reading all groups with one cursor, and rendering.
+//! The feed for programs outside the cluster (P12, ADR 0091): cursors, reading all groups with one cursor, and
+//! rendering.
 
 mod booking;
 mod cursor;

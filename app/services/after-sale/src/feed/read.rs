@@ -1,4 +1,5 @@
-//! Reading the feeds of all groups from a cursor on. Facts of one group keep their order, and groups are merged by time.
+//! Reading the feeds of all groups from a cursor on. Facts of one group keep their order, and groups are merged by
+//! time.
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -173,8 +174,8 @@ impl Source {
         Ok(())
     }
 
-    /// Lets the catalogue catch up if it lacks an event of the lines, or else stops before that event. One attempt serves a whole
-    /// call, whose facts were all applied before it; `has_caught_up` is its result.
+    /// Lets the catalogue catch up if it lacks an event of the lines, or else stops before that event. One attempt
+    /// serves a whole call, whose facts were all applied before it; `has_caught_up` is its result.
     async fn wait_for_catalogue(
         &mut self,
         context: &Context,

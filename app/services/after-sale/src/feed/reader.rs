@@ -116,8 +116,8 @@ impl Reader {
         })
     }
 
-    /// Waits for the next page that is not empty. If it is cancelled, no fact is lost. `authenticate` returns the caller, as long as
-    /// the request's credentials are valid.
+    /// Waits for the next page that is not empty. If it is cancelled, no fact is lost. `authenticate` returns the
+    /// caller, as long as the request's credentials are valid.
     ///
     /// # Errors
     /// Those of [`Self::next_page`], or the caller may no longer read the scope.
@@ -146,7 +146,8 @@ impl Reader {
         }
     }
 
-    /// A tour has the id of its first night, which may be unlisted. A caller without access to that night gets the tour's public id.
+    /// A tour has the id of its first night, which may be unlisted. A caller without access to that night gets the
+    /// tour's public id.
     fn hide_first_night(&self, event: &mut EventFactView) {
         if let Some(tour) = event.tour_id.as_deref().and_then(text::parse_event)
             && let Some(house) = text::parse_id(&event.house_id)

@@ -16,8 +16,8 @@ pub enum Scope {
 }
 
 impl Scope {
-    /// The scope of a request. Without an event it is the event of the caller's key, or the caller's house. Operators and read-only
-    /// keys get all houses unless they choose one.
+    /// The scope of a request. Without an event it is the event of the caller's key, or the caller's house. Operators
+    /// and read-only keys get all houses unless they choose one.
     ///
     /// # Errors
     /// The event does not exist, or the caller lacks the right `orders` for it or for the house.
@@ -62,7 +62,8 @@ fn event_of(line: &FeedLine) -> Option<EventId> {
     }
 }
 
-/// The event or phase and the house of a fact. The changes of a deleted event belong to no house; those of an archived one keep theirs.
+/// The event or phase and the house of a fact. The changes of a deleted event belong to no house; those of an archived
+/// one keep theirs.
 pub(crate) fn owner(context: &Context, line: &FeedLine) -> Option<(EventId, HouseId)> {
     let event = event_of(line)?;
     let house = match &line.fact {

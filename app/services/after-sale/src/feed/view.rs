@@ -24,8 +24,8 @@ use sale::orders::status;
 use super::booking::booking_view;
 use super::cursor::ClusterMark;
 
-/// The name in [`FACT_TYPES`](api_types::feed::FACT_TYPES). `None` for what the public feed does not show: plain audit records,
-/// and the installation of an event, which every shard reports.
+/// The name in [`FACT_TYPES`](api_types::feed::FACT_TYPES). `None` for what the public feed does not show: plain audit
+/// records, and the installation of an event, which every shard reports.
 pub fn fact_type(line: &FeedLine) -> Option<&'static str> {
     match &line.fact {
         Fact::Change(Change::EventInstalled { .. } | Change::RulesChanged { .. }) => None,
@@ -69,7 +69,8 @@ impl<'a> Renderer<'a> {
         Ok(view)
     }
 
-    /// Like [`Self::keyed_view`], but it shows imported tickets with their own ids, from which short codes can be guessed.
+    /// Like [`Self::keyed_view`], but it shows imported tickets with their own ids, from which short codes can be
+    /// guessed.
     pub(crate) async fn line_view(&mut self, group: ShardId, line: &FeedLine) -> Result<Option<FactView>, Problem> {
         let context = self.context;
         let view = match &line.fact {

@@ -1,8 +1,9 @@
 //! Search handles, which the search at doors returns in place of ticket codes.
 //!
-//! A handle admits only at the scanner that has searched, so a steward cannot turn search results into tickets. Its text is
-//! `found:HASH:SECTION:CLAIMS:TAG`. Phones and relays read the first two values: the ticket's hash in their list, and the number of its
-//! section, which can be empty for an imported ticket. The claims are the ticket, its revision and the scanner. The tag signs all of it.
+//! A handle admits only at the scanner that has searched, so a steward cannot turn search results into tickets. Its
+//! text is `found:HASH:SECTION:CLAIMS:TAG`. Phones and relays read the first two values: the ticket's hash in their
+//! list, and the number of its section, which can be empty for an imported ticket. The claims are the ticket, its
+//! revision and the scanner. The tag signs all of it.
 
 use base::Context;
 use base::identity::Caller;
@@ -45,8 +46,8 @@ impl Handles {
         format!("{signed}:{tag}")
     }
 
-    /// The ticket and the revision that a handle stands for. A scan that reports an entry (`is_offline`) can have the handle of
-    /// another scanner, because a phone that is set up again delivers its waiting scans with a new key.
+    /// The ticket and the revision that a handle stands for. A scan that reports an entry (`is_offline`) can have the
+    /// handle of another scanner, because a phone that is set up again delivers its waiting scans with a new key.
     pub fn verify(&self, handle: &str, is_offline: bool) -> Option<(TicketId, u16)> {
         let (signed, tag) = handle.rsplit_once(':')?;
         let claims = signed.strip_prefix(PREFIX)?.splitn(3, ':').nth(2)?;

@@ -12,7 +12,8 @@ use ledger::{BuyerId, OrderId};
 use sale::orders::answers::StoredAnswers;
 use sale::orders::answers::stored::answers_of;
 
-/// Begins the ticket type of a test ticket. In that field, it also reaches offline lists, relays and other makers' scanners.
+/// Begins the ticket type of a test ticket. In that field, it also reaches offline lists, relays and other makers'
+/// scanners.
 const TEST_TICKET: &str = "Test ticket";
 
 pub(crate) fn holder(places: &Places<'_>, ticket: &Ticket, ticket_type: u8) -> Holder {
@@ -37,7 +38,8 @@ pub(super) fn shown_type(record: &EventRecord, ticket: &Ticket, ticket_type: u8)
     name.filter(|_| !record.plan.is_extra(ticket.section.section))
 }
 
-/// Tells stewards if test money has paid for the ticket's order. The doors go on without a replica of the order's shard.
+/// Tells stewards if test money has paid for the ticket's order. The doors go on without a replica of the order's
+/// shard.
 pub(super) fn mark_if_test(context: &Context, order: Option<OrderId>, holder: &mut Holder) {
     let is_test = |id: OrderId| {
         context.read(id.home(), |ledger, _| {

@@ -18,8 +18,8 @@ pub(super) fn has_valid(context: &Context, record: &EventRecord) -> Result<bool,
     })
 }
 
-/// Whether lists for the doors hide the ids and code ends of imported tickets from `caller`, because short codes can be guessed from
-/// them. A caller with the right to import learns the codes anyway.
+/// Whether lists for the doors hide the ids and code ends of imported tickets from `caller`, because short codes can be
+/// guessed from them. A caller with the right to import learns the codes anyway.
 pub(super) fn hides_codes(context: &Context, caller: &Caller, record: &EventRecord) -> bool {
     caller.role == Role::ReadOnly || !context.rights(caller).may(Task::Sale, record)
 }

@@ -24,7 +24,8 @@ use super::door::{DoorNames, shards};
 use super::holder::{HolderNames, holder, profile_of};
 use super::imported_details::open_details;
 
-/// The source data of an event's tickets, copied from the ledgers. [`EventCopy::tickets`] does the rest without blocking them.
+/// The source data of an event's tickets, copied from the ledgers. [`EventCopy::tickets`] does the rest without
+/// blocking them.
 pub(super) struct EventCopy {
     sold: Vec<EventTickets>,
     imported: Vec<ImportedRecord>,

@@ -1,7 +1,8 @@
 //! The tickets of an event with their holders, encrypted for doors.
 //!
-//! Each ticket is named by a hash of its short code, and its details can be decrypted only with the short code: a lost phone tells
-//! nothing about people whom it has not scanned. The list is made once for all doors that ask at the same time.
+//! Each ticket is named by a hash of its short code, and its details can be decrypted only with the short code: a lost
+//! phone tells nothing about people whom it has not scanned. The list is made once for all doors that ask at the same
+//! time.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -204,8 +205,8 @@ fn seal(short: ShortCode, nonce: [u8; 12], holder: &Holder, section: Option<&str
     sealed
 }
 
-/// The end of an event's cursors. It makes scanners load the list again if theirs has old typed codes, which releases up to 0.6.0
-/// listed, and after a restore, which gives the numbers of lost changes to others.
+/// The end of an event's cursors. It makes scanners load the list again if theirs has old typed codes, which releases
+/// up to 0.6.0 listed, and after a restore, which gives the numbers of lost changes to others.
 pub(super) fn cursor_ending(context: &Context, event: &EventRecord) -> Result<String, Problem> {
     let mut has_old_codes = false;
     for shard in shards(event) {

@@ -53,7 +53,8 @@ impl SearchText {
         })
     }
 
-    /// The best matches in the order of `tickets`, and whether there are more. A matching seat excludes matches by name.
+    /// The best matches in the order of `tickets`, and whether there are more. A matching seat excludes matches by
+    /// name.
     pub fn select<'a, T>(&self, tickets: &'a [T], terms: impl Fn(&T) -> &SearchTerms) -> (Vec<&'a T>, bool) {
         let ranked = tickets.iter().enumerate();
         let ranked = ranked.filter_map(|(at, ticket)| Some((self.rank(terms(ticket))?, at)));

@@ -1,11 +1,11 @@
 //! The doors of an event: phones of stewards, and other scanners.
 //!
-//! An organizer makes a setup code for a door (`setups`), and the phone that reads it first gets a key (`devices`). It loads the
-//! event's tickets once (`list`), so that it can decide without a connection, and follows the other doors (`changes`). Scans are
-//! decided in the log (`scans`). `attendance` tells the organizer about the evening, and `attendees` is the list on paper. `search`
-//! finds people who have no ticket at hand, and gives a `handle` for each. `imported` looks up tickets that another system has sold.
-//! The house lists and revokes its `scanners`, and sees their last `contact`. `terms` has the rules for days and extras.
-//! `unpaid` finds the tickets whose money has gone back.
+//! An organizer makes a setup code for a door (`setups`), and the phone that reads it first gets a key (`devices`). It
+//! loads the event's tickets once (`list`), so that it can decide without a connection, and follows the other doors
+//! (`changes`). Scans are decided in the log (`scans`). `attendance` tells the organizer about the evening, and
+//! `attendees` is the list on paper. `search` finds people who have no ticket at hand, and gives a `handle` for each.
+//! `imported` looks up tickets that another system has sold. The house lists and revokes its `scanners`, and sees their
+//! last `contact`. `terms` has the rules for days and extras. `unpaid` finds the tickets whose money has gone back.
 
 pub mod attendance;
 pub mod attendees;

@@ -1,13 +1,14 @@
 //! A ticket's scans in the order in which they happened.
 //!
-//! The ledger keeps them in the order of their upload. If two offline doors admit the same ticket, the door that reconnects first has the
-//! entry and the other one the clash, whichever scan was made first.
+//! The ledger keeps them in the order of their upload. If two offline doors admit the same ticket, the door that
+//! reconnects first has the entry and the other one the clash, whichever scan was made first.
 
 use ledger::scan::{Movement, RecordedScan};
 
 use super::terms::Terms;
 
-/// The scans that are not undone, oldest first. The earliest admission of a day is the entry, and a later one the clash.
+/// The scans that are not undone, oldest first. The earliest admission of a day is the entry, and a later one the
+/// clash.
 pub fn in_time_order(terms: &Terms, recorded: &[RecordedScan]) -> Vec<RecordedScan> {
     let mut scans: Vec<_> = recorded.iter().filter(|it| !it.is_undone).copied().collect();
     for index in 0..scans.len() {

@@ -104,7 +104,8 @@ pub fn has_lost_its_member(context: &Context, key: &KeyRecord) -> bool {
         .is_some_and(|house| !read_people(&*context.backend, |people, _| runs_doors(people, house, event, member)))
 }
 
-/// Revokes the scanners that have lost their member. Call this before a member gets a role or an event: they would work again with it.
+/// Revokes the scanners that have lost their member. Call this before a member gets a role or an event: they would work
+/// again with it.
 pub async fn revoke_orphaned_scanners(context: &Context, audit: &AuditContext, house: HouseId) -> Result<(), Problem> {
     let (mut keys, now) = (context.backend.gate_keys(house), context.backend.now());
     keys.retain(|(_, key)| {

@@ -151,7 +151,8 @@ impl Batch {
                     });
                     let order = known.as_ref().and_then(KnownTicket::order);
                     let is_unpaid = order.is_some_and(|it| is_unpaid(context, it, ticket));
-                    // All other tickets are checked in or out already, or would be refused at every door and at any time.
+                    // All other tickets are checked in or out already, or would be refused at every door and at any
+                    // time.
                     let wants_in = action == ScanAction::Entry
                         && !request.offline
                         && known.is_none_or(|known| known.would_admit(&scan, re_entry));
@@ -175,7 +176,8 @@ impl Batch {
         Ok(batch)
     }
 
-    /// Lets the shards decide. If one does not answer, the others have recorded their scans, and a repetition gets the same results.
+    /// Lets the shards decide. If one does not answer, the others have recorded their scans, and a repetition gets the
+    /// same results.
     async fn record(mut self, context: &Context, door: &Door) -> Result<Vec<ScanView>, Problem> {
         let shards = shards(&door.event);
         let (known, unknown): (Vec<_>, Vec<_>) = std::mem::take(&mut self.undecided)
@@ -209,7 +211,8 @@ impl Batch {
     }
 }
 
-/// Without the ticket's section, its days and its kind would not be checked. So at an event with areas, a replica that lags catches up.
+/// Without the ticket's section, its days and its kind would not be checked. So at an event with areas, a replica that
+/// lags catches up.
 async fn find_ticket(context: &Context, event: &EventRecord, id: TicketId) -> Result<Option<KnownTicket>, Problem> {
     let known = KnownTicket::find(context, event, id)?;
     if known.is_some() || !event.plan.has_areas() || !shards(event).contains(&id.shard()) {

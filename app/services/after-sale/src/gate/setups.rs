@@ -1,7 +1,8 @@
 //! Single-use setup codes that enroll a phone as the scanner of a door.
 //!
-//! The code is encrypted and contains everything, so that no node has to remember it. It works once: the phone's key gets the
-//! code's id, and a second phone finds that id taken. A restore can lose that key, so the id also names the cluster that made the code.
+//! The code is encrypted and contains everything, so that no node has to remember it. It works once: the phone's key
+//! gets the code's id, and a second phone finds that id taken. A restore can lose that key, so the id also names the
+//! cluster that made the code.
 
 use api_types::gate::{SetupAnswer, SetupRequest};
 use api_types::problem::{Code, Problem};
@@ -104,7 +105,8 @@ impl Setup {
         })
     }
 
-    /// Whether the code was made before the cluster was restored. It may have been used, and its scanner revoked, in the lost time.
+    /// Whether the code was made before the cluster was restored. It may have been used, and its scanner revoked, in
+    /// the lost time.
     pub fn precedes_restore(&self, context: &Context) -> bool {
         let mark = ClusterMark::of(context);
         mark.is_restored() && (self.id.0 ^ u64::from(mark.present)) & CLUSTER_BITS != 0
@@ -157,8 +159,8 @@ fn member_of(context: &Context, record: &EventRecord, caller: &Caller) -> Option
     is_member.then_some(caller.person)
 }
 
-/// Makes a setup code for a door, which ends with the membership or the API key of `caller`. `audit_entry` makes the audit log entry from
-/// an action and what it is about.
+/// Makes a setup code for a door, which ends with the membership or the API key of `caller`. `audit_entry` makes the
+/// audit log entry from an action and what it is about.
 ///
 /// # Errors
 /// The name of the door is not valid.

@@ -48,8 +48,8 @@ impl Terms {
             .find(|area| area.sections.iter().any(|it| it == section))
     }
 
-    /// The days with the periods whose scans count for them. A time between two days belongs to the closer one, so that an early entry
-    /// and a late exit count for the day that was meant.
+    /// The days with the periods whose scans count for them. A time between two days belongs to the closer one, so that
+    /// an early entry and a late exit count for the day that was meant.
     pub fn periods(&self) -> impl Iterator<Item = (&Day, Period)> {
         let middle = |before: &Day, after: &Day| Timestamp(before.ends_at.0.midpoint(after.starts_at.0));
         self.days.iter().enumerate().map(move |(at, day)| {
@@ -77,7 +77,8 @@ impl Terms {
             .and_then(|_| self.period_at(at))
     }
 
-    /// The time that is recorded for a scan. Clocks of scanners can be wrong, and an online scan counts for the current day.
+    /// The time that is recorded for a scan. Clocks of scanners can be wrong, and an online scan counts for the current
+    /// day.
     pub fn time_of_scan(&self, at: Timestamp, is_offline: bool, now: Timestamp) -> Timestamp {
         if is_offline || self.period_at(at) == self.period_at(now) {
             at.min(now)

@@ -1,5 +1,5 @@
-//! The archive's share of a buyer's lists. It comes from the node's index and from a small part of each event's file, so the read
-//! model need not have these events, and no event is loaded.
+//! The archive's share of a buyer's lists. It comes from the node's index and from a small part of each event's file,
+//! so the read model need not have these events, and no event is loaded.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;

@@ -39,8 +39,8 @@ fn page_request<Id>(query: &ListQuery, parse: fn(&str) -> Option<Id>) -> Result<
     })
 }
 
-/// The lines to read for a page. At a house's domain that is the rest of the buyer's list, because its cursor must not be an id of
-/// another house.
+/// The lines to read for a page. At a house's domain that is the rest of the buyer's list, because its cursor must not
+/// be an id of another house.
 fn lines_to_read<Id>(caller: &Caller, page: PageRequest<Id>) -> PageRequest<Id> {
     let limit = caller.house.map_or(page.limit, |_| usize::MAX);
     PageRequest { limit, ..page }

@@ -1,4 +1,5 @@
-//! The changes of an order or a ticket. The index lags, so its lines are completed with the newest facts, or with the catalogue's audit log.
+//! The changes of an order or a ticket. The index lags, so its lines are completed with the newest facts, or with the
+//! catalogue's audit log.
 
 use base::Context;
 use base::context::query::query;

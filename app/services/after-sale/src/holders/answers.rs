@@ -1,5 +1,5 @@
-//! Access to answers after a transfer: the recipient reads and changes those of their own tickets, and the buyer can no longer
-//! change the names on them. Orders without transfers are left to [`sale::orders::answers`].
+//! Access to answers after a transfer: the recipient reads and changes those of their own tickets, and the buyer can no
+//! longer change the names on them. Orders without transfers are left to [`sale::orders::answers`].
 
 use std::sync::Arc;
 

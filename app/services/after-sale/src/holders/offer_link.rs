@@ -1,7 +1,7 @@
 //! The link in the email about a transfer, which shows event, sender and ticket types before signing in.
 //!
-//! Its token is encrypted and authenticated, so nothing is stored and it cannot be guessed. It grants no right to accept, and shows
-//! nothing unless the sender has a pending transfer to the recipient for the event.
+//! Its token is encrypted and authenticated, so nothing is stored and it cannot be guessed. It grants no right to
+//! accept, and shows nothing unless the sender has a pending transfer to the recipient for the event.
 
 use api_types::after_sale::OfferPreview;
 use api_types::problem::{Code, Problem};
@@ -48,7 +48,8 @@ impl OfferLink {
 }
 
 /// # Errors
-/// `OFFER_ENDED` for an invalid token, for a transfer that has ended, and for one that the domain of `house` does not show.
+/// `OFFER_ENDED` for an invalid token, for a transfer that has ended, and for one that the domain of `house` does not
+/// show.
 pub async fn preview(
     context: &Context,
     house: Option<HouseId>,

@@ -1,7 +1,7 @@
 //! Ticket transfers: a holder offers tickets, and the recipient accepts them.
 //!
-//! Until then the tickets stay with their holder, who can withdraw the offer. The ledger changes the holder and the code in one log
-//! entry.
+//! Until then the tickets stay with their holder, who can withdraw the offer. The ledger changes the holder and the
+//! code in one log entry.
 
 use std::collections::{BTreeMap, BTreeSet};
 

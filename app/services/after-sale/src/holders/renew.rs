@@ -8,7 +8,8 @@ use base::{Context, rejections};
 use ledger::{Acceptance, Command};
 use sale::tickets::show::{self, REVISIONS_MAX};
 
-/// Every earlier code of a ticket stays in the list that all scanners load. A holder gets new codes up to this revision.
+/// Every earlier code of a ticket stays in the list that all scanners load. A holder gets new codes up to this
+/// revision.
 const RENEWED_BY_HOLDER_MAX: u16 = 20;
 
 /// A holder transfers the ticket up to this revision.

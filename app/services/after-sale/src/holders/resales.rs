@@ -1,5 +1,5 @@
-//! Resale listings. A ticket stays valid until a buyer has paid for its seat; then the seller is refunded to the original
-//! payment method.
+//! Resale listings. A ticket stays valid until a buyer has paid for its seat; then the seller is refunded to the
+//! original payment method.
 
 use std::collections::BTreeSet;
 
@@ -95,8 +95,8 @@ pub async fn withdraw(context: &Context, caller: Caller, request: ResoldTickets)
     Ok(())
 }
 
-/// Gives the tickets that are for sale the end that follows from the event's present times. A repeated call continues an
-/// interrupted one.
+/// Gives the tickets that are for sale the end that follows from the event's present times. A repeated call continues
+/// an interrupted one.
 pub async fn reschedule_resales(context: &Context, event: EventId) -> Result<(), Problem> {
     let record = context.event(event)?;
     let rules = record.plan.rules.after_sale;

@@ -1,7 +1,7 @@
 //! Comparison of store credit with the orders that have granted and spent it, at the end of a repair.
 //!
-//! A repair can lose one side of a balance's move between two shards, which doubles or destroys that credit. No shard keeps a record of
-//! a move, so the difference is listed for the box office.
+//! A repair can lose one side of a balance's move between two shards, which doubles or destroys that credit. No shard
+//! keeps a record of a move, so the difference is listed for the box office.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,8 +17,8 @@ use ledger::{Ledger, journal};
 /// The minor units by which each account's credit exceeds what its orders explain; negative if credit is missing.
 pub(super) type Surpluses = BTreeMap<Account, i128>;
 
-/// The accounts whose credit differs from their live and archived orders. Credit or events that move while `ledgers` are copied cause
-/// differences too, so only one that appears in two calls is real.
+/// The accounts whose credit differs from their live and archived orders. Credit or events that move while `ledgers`
+/// are copied cause differences too, so only one that appears in two calls is real.
 ///
 /// # Errors
 /// The file of an archived event with credit cannot be read.

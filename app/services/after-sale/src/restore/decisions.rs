@@ -41,7 +41,8 @@ pub struct TicketChoice {
 /// The answer to a [`Question`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Decision {
-    /// The refund was for the tickets with these [`TicketChoice::place`]s, which become void. With none, all stay valid.
+    /// The refund was for the tickets with these [`TicketChoice::place`]s, which become void. With none, all stay
+    /// valid.
     RefundedTickets(Vec<u8>),
     /// The buyer has got the money, so the debt is closed.
     PaidOut,
@@ -49,7 +50,8 @@ pub enum Decision {
     StillOwed,
 }
 
-/// Suspends the orders of an account that need a decision, after its payments have been read. Each question is asked once.
+/// Suspends the orders of an account that need a decision, after its payments have been read. Each question is asked
+/// once.
 pub(super) async fn ask(context: &Context, account: &Account) -> Result<(), Problem> {
     let name = account.name.clone();
     for report in scan_shards(context, move |context, ledger| questions(context, ledger, &name)).await? {
@@ -86,7 +88,8 @@ fn open_doubts(ledger: &Ledger) -> Vec<(OrderId, Doubt, Timestamp)> {
     open.collect()
 }
 
-/// Ends the questions that a later report has answered: a refund has paid the debt, or the unexplained refund has failed.
+/// Ends the questions that a later report has answered: a refund has paid the debt, or the unexplained refund has
+/// failed.
 pub(super) async fn end_settled(context: &Context) -> Result<(), Problem> {
     for shard in context.router()?.shards() {
         let settled = context.read(shard, |ledger, _| {
@@ -164,7 +167,8 @@ fn choices(context: &Context, order: &Order) -> Vec<TicketChoice> {
     valid.filter_map(choice).collect()
 }
 
-/// Carries out a decision and ends its suspension, also after the shop has resumed. The caller authorizes it, and writes the audit record.
+/// Carries out a decision and ends its suspension, also after the shop has resumed. The caller authorizes it, and
+/// writes the audit record.
 ///
 /// # Errors
 /// `TRANSITION_ILLEGAL` if the order does not wait for this decision, for example because it has been made.

@@ -1,5 +1,6 @@
-//! Accounts whose list lags by days, because it consists of settlement reports. The reconciliation waits for a report that covers
-//! everything that the lost entries have done. It then also returns their payments, once the shop has resumed.
+//! Accounts whose list lags by days, because it consists of settlement reports. The reconciliation waits for a report
+//! that covers everything that the lost entries have done. It then also returns their payments, once the shop has
+//! resumed.
 
 use std::time::Duration;
 
@@ -24,7 +25,8 @@ pub struct ReportWait {
     pub since: Option<Timestamp>,
 }
 
-/// Reconciles an account with its reports, and adds to `refunded`. While a report is missing, it returns the pause before the next call.
+/// Reconciles an account with its reports, and adds to `refunded`. While a report is missing, it returns the pause
+/// before the next call.
 pub(super) async fn reconcile(
     context: &Context,
     account: &Account,
@@ -87,7 +89,8 @@ async fn begin_waiting(context: &Context) -> Result<Timestamp, Problem> {
 }
 
 impl Returned {
-    /// Whether the reports can change the payment's order. The webhook that a sale waits for may have been acknowledged by a lost entry.
+    /// Whether the reports can change the payment's order. The webhook that a sale waits for may have been acknowledged
+    /// by a lost entry.
     fn may_differ(&self, ledger: &Ledger) -> bool {
         let refunds = ledger.refunds_of(self.order);
         self.has_returned()
@@ -107,8 +110,8 @@ impl Returned {
         self.payment.refunded.is_zero() && self.payment.disputed.is_zero()
     }
 
-    /// Whether the ledger gives the payment back because it has bought nothing, although a part has already gone back. The provider
-    /// refuses that.
+    /// Whether the ledger gives the payment back because it has bought nothing, although a part has already gone back.
+    /// The provider refuses that.
     fn is_return_stuck(&self, ledger: &Ledger) -> bool {
         use AttemptState::{Cancelling, RefundAccepted, RefundFailed, Refunding};
         let (order, reference) = (self.order, &self.payment.reference);
@@ -120,8 +123,9 @@ impl Returned {
         is_returning && !self.is_whole() && !ledger.was_paid_with(order, reference)
     }
 
-    /// Records the capture like its webhook. The ledger returns money that no order accounts for, but only a whole payment, so the rest of
-    /// a partly returned one is refunded here. Returns `false` if the return has to wait until the shop has resumed.
+    /// Records the capture like its webhook. The ledger returns money that no order accounts for, but only a whole
+    /// payment, so the rest of a partly returned one is refunded here. Returns `false` if the return has to wait until
+    /// the shop has resumed.
     pub(super) async fn return_if_lost(&self, context: &Context, account: &Account) -> Result<bool, Problem> {
         let (home, deadline) = (self.order.home(), context.config.limits.deadline);
         let archive = context.for_order(self.order).await?;

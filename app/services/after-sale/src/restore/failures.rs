@@ -1,8 +1,8 @@
 //! Failed captures and refunds in settlement reports, whose webhooks the lost entries may have acknowledged.
 //!
-//! The provider repeats such a failure for days, so a recent one only suspends its order (ADR 0144). Until the suspension expires, the
-//! ledger counts the movement as made, as it does after a webhook. A repetition ends the suspension, whose expiry would otherwise void
-//! tickets that are paid.
+//! The provider repeats such a failure for days, so a recent one only suspends its order (ADR 0144). Until the
+//! suspension expires, the ledger counts the movement as made, as it does after a webhook. A repetition ends the
+//! suspension, whose expiry would otherwise void tickets that are paid.
 
 use ledger::payments::{DisputeStatus, RecordSuspension, Suspension, SuspensionCause};
 use ledger::{Ledger, OrderId, Timestamp};
@@ -44,7 +44,8 @@ impl Failure<'_> {
         !self.is_returned && latest.is_some_and(|at| self.suspension.is_none_or(|it| it.reported_at <= at))
     }
 
-    /// Whether a refund has failed for good. A suspension that has ended since then may stand for a repetition that no report has yet.
+    /// Whether a refund has failed for good. A suspension that has ended since then may stand for a repetition that no
+    /// report has yet.
     fn is_over(&self) -> bool {
         let has_ended = |it: &Suspension| !it.is_open && it.reported_at >= self.earliest();
         let is_old = !self.may_be_repeated() && !self.suspension.is_some_and(has_ended);
@@ -128,7 +129,8 @@ impl Returned {
         failures.collect()
     }
 
-    /// Whether the listed bounce is a failed capture that the provider may still repeat, or that the ledger has under any id.
+    /// Whether the listed bounce is a failed capture that the provider may still repeat, or that the ledger has under
+    /// any id.
     pub(super) fn skips_bounce(&self, ledger: &Ledger, now: Timestamp) -> bool {
         self.failures(ledger, now).iter().any(|it| {
             it.listed.cause == SuspensionCause::CaptureFailed

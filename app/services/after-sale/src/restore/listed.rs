@@ -20,11 +20,13 @@ pub(super) struct Returned {
     pub(super) order: OrderId,
     pub(super) attempt: AttemptName,
     pub(super) payment: ListedPayment,
-    /// The reference with which the provider is asked. It differs from that of `payment` after [`Self::under_earlier_name`].
+    /// The reference with which the provider is asked. It differs from that of `payment` after
+    /// [`Self::under_earlier_name`].
     pub(super) listed_as: PaymentRef,
 }
 
-/// The wanted payments of an account, and the time after which some may be missing. `is_wanted` gets the live shard of each order.
+/// The wanted payments of an account, and the time after which some may be missing. `is_wanted` gets the live shard of
+/// each order.
 pub(super) async fn list_payments(
     context: &Context,
     account: &Account,
@@ -71,7 +73,8 @@ pub(super) async fn list_failed_refunds(account: &Account) -> Result<BTreeSet<St
     }
 }
 
-/// One page of a list of the provider. It is asked for several times, because a failure makes the whole list begin again.
+/// One page of a list of the provider. It is asked for several times, because a failure makes the whole list begin
+/// again.
 async fn list_page<T, F: Future<Output = Result<T, String>>>(
     account: &Account,
     ask: impl Fn() -> F,
@@ -99,7 +102,8 @@ impl Returned {
         (self.order, id, self.payment.created_at)
     }
 
-    /// The payment with the ledger's reference, if its order was paid with it at an account whose name the settings no longer have.
+    /// The payment with the ledger's reference, if its order was paid with it at an account whose name the settings no
+    /// longer have.
     pub(super) fn under_earlier_name(&self, context: &Context) -> Result<Option<Self>, Problem> {
         let listed_as = self.listed_as.clone();
         let known = context.read(self.order.home(), |ledger, _| {
@@ -146,7 +150,8 @@ impl Returned {
         })
     }
 
-    /// Whether the ledger has recorded another payment for the attempt. This one is then returned, and its refund is not the order's.
+    /// Whether the ledger has recorded another payment for the attempt. This one is then returned, and its refund is
+    /// not the order's.
     pub(super) fn is_other_payment(&self, context: &Context) -> Result<bool, Problem> {
         let (order, attempt) = (self.order, self.attempt.number);
         context.read(order.home(), |ledger, _| {

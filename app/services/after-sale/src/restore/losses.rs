@@ -51,7 +51,8 @@ pub struct Loss {
 pub enum LossKind {
     /// A payment that was in progress at the backup. Its order continues, and the buyer gets the tickets.
     ContinuedPayment,
-    /// The order is lost, so the payment is refunded or cancelled when the shop resumes. `email` is the address that is told.
+    /// The order is lost, so the payment is refunded or cancelled when the shop resumes. `email` is the address that is
+    /// told.
     LostPayment {
         email: Option<String>,
     },
@@ -74,12 +75,14 @@ pub struct UnreadAccount {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum UnreadCause {
-    /// The provider does not answer, for this reason. Resuming needs [`Resume::accepts_unread`](super::Resume::accepts_unread).
+    /// The provider does not answer, for this reason. Resuming needs
+    /// [`Resume::accepts_unread`](super::Resume::accepts_unread).
     Unreachable(String),
-    /// The provider does not answer, for this reason, but no house had used the account at the time of the backup, or an operator has
-    /// skipped the reconciliation.
+    /// The provider does not answer, for this reason, but no house had used the account at the time of the backup, or
+    /// an operator has skipped the reconciliation.
     Unused(String),
-    /// The account's list consists of settlement reports, which come days later. Those that have arrived are in the list.
+    /// The account's list consists of settlement reports, which come days later. Those that have arrived are in the
+    /// list.
     Delayed,
 }
 
@@ -181,8 +184,8 @@ pub(super) async fn survey(context: &Context, read: &BTreeMap<String, Result<(),
 }
 
 impl Losses {
-    /// The payments of an account that can belong into the list. An account that seems unused is read too, because houses may have used
-    /// it only in the lost time.
+    /// The payments of an account that can belong into the list. An account that seems unused is read too, because
+    /// houses may have used it only in the lost time.
     async fn list_account(
         &mut self,
         context: &Context,
@@ -314,7 +317,8 @@ fn recorded_since_cut(context: &Context, ledger: &Ledger) -> Vec<Loss> {
             currency: String::from_utf8_lossy(&payment.currency).into_owned(),
             kind,
         };
-        // A refund is not bound to the claim that the ledger has made again for it. Equal amounts pair them, for this list only.
+        // A refund is not bound to the claim that the ledger has made again for it. Equal amounts pair them, for this
+        // list only.
         let parts = (0..=u8::MAX).filter_map(|number| ledger.attempt(order.id, number));
         let mut recovered = None;
         for refund in ledger.refunds_of(order.id).iter().filter(|it| it.at > cut) {

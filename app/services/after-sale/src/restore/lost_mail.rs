@@ -26,8 +26,8 @@ pub(super) struct LostBuyer {
 }
 
 impl Returned {
-    /// The buyer of a lost payment, according to the ledger or else the provider. `None` if the backup has no email address, or if another
-    /// payment has paid the order.
+    /// The buyer of a lost payment, according to the ledger or else the provider. `None` if the backup has no email
+    /// address, or if another payment has paid the order.
     pub(super) fn lost_buyer(&self, context: &Context) -> Result<Option<LostBuyer>, Problem> {
         let order = self.order;
         let known = context.read(order.home(), |ledger, _| {

@@ -1,7 +1,7 @@
 //! Payments of lost orders: money that the provider has reserved or taken, and that no order accounts for.
 //!
-//! An attempt is in the log before its first call to the provider. So a replica that is current after the list was read has every payment
-//! that the new cluster has made itself.
+//! An attempt is in the log before its first call to the provider. So a replica that is current after the list was read
+//! has every payment that the new cluster has made itself.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -35,8 +35,8 @@ impl Returned {
         })
     }
 
-    /// If the payment is lost, tells its buyer and records it like its webhook. The payment worker then cancels it, or refunds what is
-    /// left. The email comes first, because a recorded payment is no longer lost.
+    /// If the payment is lost, tells its buyer and records it like its webhook. The payment worker then cancels it, or
+    /// refunds what is left. The email comes first, because a recorded payment is no longer lost.
     pub(super) async fn return_lost(&self, context: &Context) -> Result<(), Problem> {
         let archive = context.for_order(self.order).await?;
         let located = archive.as_ref().unwrap_or(context);

@@ -1,11 +1,11 @@
 //! Reconciliation of a restored cluster, or of a repaired shard, with its payment provider.
 //!
-//! The provider may have made refunds and chargebacks after the backup's cut. A ledger that lacks them would return the same money
-//! again, so no refund of a payment begins until [`reconcile`] has read its account, or an operator has skipped that. Every step can be
-//! repeated. An archived event is restored only if its file lacks such money.
+//! The provider may have made refunds and chargebacks after the backup's cut. A ledger that lacks them would return the
+//! same money again, so no refund of a payment begins until [`reconcile`] has read its account, or an operator has
+//! skipped that. Every step can be repeated. An archived event is restored only if its file lacks such money.
 //!
-//! A restored shop is also closed. [`losses()`] shows what it has lost, and [`resume()`] opens it. What the provider cannot tell is left to
-//! [`decide`], and holds only its own order.
+//! A restored shop is also closed. [`losses()`] shows what it has lost, and [`resume()`] opens it. What the provider
+//! cannot tell is left to [`decide`], and holds only its own order.
 
 mod accounts;
 mod credit;
@@ -47,8 +47,9 @@ pub use shard_repair::{BankRecords, RepairWait, repair_shards};
 /// The lost entries can continue a payment that has begun this long before the copy's clock.
 const PAYMENT_AGE_MS_MAX: u64 = 3_600_000;
 
-/// Records the providers' refunds and chargebacks, and allows refunds again, account by account. It also runs in a closed shop. If a
-/// settlement report is still missing, it returns the pause after which it has to be called again, with the same `wait`.
+/// Records the providers' refunds and chargebacks, and allows refunds again, account by account. It also runs in a
+/// closed shop. If a settlement report is still missing, it returns the pause after which it has to be called again,
+/// with the same `wait`.
 ///
 /// # Errors
 /// A provider or a group has not answered. The call has to be repeated.
@@ -83,7 +84,8 @@ pub async fn reconcile(context: &Context, wait: &mut ReportWait) -> Result<Optio
     Ok(None)
 }
 
-/// A restored node does not know which accounts the old cluster had. Money that has moved at a missing one would never be recorded.
+/// A restored node does not know which accounts the old cluster had. Money that has moved at a missing one would never
+/// be recorded.
 async fn check_accounts_exist(context: &Context) -> Result<(), Problem> {
     for shard in context.router()?.shards() {
         let ledger = context.read(shard, |ledger, _| ledger.clone())?;
@@ -99,7 +101,8 @@ async fn catch_up(context: &Context) -> Result<(), Problem> {
     Ok(catch_up_all(&*context.backend, context.config.limits.deadline).await?)
 }
 
-/// Collects what `scan` finds in a copy of each shard, beside the runtime's threads. The copies have everything that was acknowledged.
+/// Collects what `scan` finds in a copy of each shard, beside the runtime's threads. The copies have everything that
+/// was acknowledged.
 async fn scan_shards<T: Send + 'static>(
     context: &Context,
     scan: impl Fn(&Context, &Ledger) -> Vec<T> + Send + 'static,
@@ -139,7 +142,8 @@ async fn change_catalogue(context: &Context, entry: AuditEntry, command: Catalog
     outcome.map(drop).map_err(rejections::catalogue)
 }
 
-/// Returns whether the command has changed the ledger. Rejections that a repetition cannot change are left to an operator.
+/// Returns whether the command has changed the ledger. Rejections that a repetition cannot change are left to an
+/// operator.
 async fn record(context: &Context, order: OrderId, command: Command) -> Result<bool, Problem> {
     let deadline = context.config.limits.deadline;
     let committed = context.backend.propose(order.home(), command, deadline);

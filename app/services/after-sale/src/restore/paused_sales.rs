@@ -1,4 +1,5 @@
-//! Sales that a restore pauses: those of events that were cancelled after the backup, and all while the lost payments are unknown.
+//! Sales that a restore pauses: those of events that were cancelled after the backup, and all while the lost payments
+//! are unknown.
 //!
 //! They are ordinary pauses, which an organizer can end. Their audit records give the reason.
 
@@ -19,7 +20,8 @@ const RESUME_ACTION: &str = "sale.resume";
 const CANCELLED: &str = "it was cancelled after the backup";
 const UNREAD: &str = "the payments after the backup have not been read";
 
-/// The events with a refund for their cancellation that was recorded after the cut, although the catalogue has no cancellation.
+/// The events with a refund for their cancellation that was recorded after the cut, although the catalogue has no
+/// cancellation.
 pub(super) async fn cancelled_events(context: &Context) -> Result<BTreeSet<EventId>, Problem> {
     let found = scan_shards(context, |context, ledger| {
         let cut = cut_of(context, ledger.shard());

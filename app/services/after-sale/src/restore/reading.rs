@@ -20,8 +20,8 @@ use super::{Returned, decisions, list_payments, paused_sales};
 const SALE_PAUSE: Duration = Duration::from_millis(200);
 const SALE_LOOKS_MAX: u32 = 50;
 
-/// Reads the accounts whose list is current. One that cannot be read does not stop the others. The result of each is the number of
-/// payments whose refunds the ledgers lacked.
+/// Reads the accounts whose list is current. One that cannot be read does not stop the others. The result of each is
+/// the number of payments whose refunds the ledgers lacked.
 pub(super) async fn read_accounts(
     context: &Context,
     accounts: &[&Account],
@@ -70,8 +70,8 @@ async fn list_differences(context: &Context, account: &Account) -> Result<Vec<Re
     Ok(differences)
 }
 
-/// Completes the sales that were in progress at the cut, and whose money the provider has taken. The payment worker of a closed shop
-/// makes no call, and only a sold order can have refunds.
+/// Completes the sales that were in progress at the cut, and whose money the provider has taken. The payment worker of
+/// a closed shop makes no call, and only a sold order can have refunds.
 async fn complete_sales(context: &Context, listed: &[&Returned]) -> Result<(), Problem> {
     for _ in 0..SALE_LOOKS_MAX {
         super::catch_up(context).await?;
@@ -121,7 +121,8 @@ async fn drops(context: &Context) -> Result<u64, Problem> {
 }
 
 impl Returned {
-    /// Whether the payment has bought tickets, and the list does not agree with the ledger or leaves a refund's outcome open.
+    /// Whether the payment has bought tickets, and the list does not agree with the ledger or leaves a refund's outcome
+    /// open.
     fn differs_from(&self, ledger: &Ledger) -> bool {
         ledger.was_paid_with(self.order, &self.payment.reference)
             && (self.payment.refunded != ledger.reported_refunds(self.order)

@@ -24,7 +24,8 @@ const BY_FORCE: &str = ", by force";
 pub struct Resume {
     /// Resumes although the old shop seems to run.
     pub force: bool,
-    /// Resumes although a provider does not answer. The sales of the backup then stay paused until its list has been read.
+    /// Resumes although a provider does not answer. The sales of the backup then stay paused until its list has been
+    /// read.
     pub accepts_unread: bool,
     /// The [`Losses::fingerprint`] of the list that the person has seen; `None` accepts any list.
     pub seen: Option<u64>,
@@ -53,8 +54,8 @@ pub struct Resumed {
     pub refusal: Option<Refusal>,
 }
 
-/// Resumes a closed shop. `by` is the audit record, whose `action` and `about` are set here. In an open shop, it returns the lost
-/// payments that have appeared since.
+/// Resumes a closed shop. `by` is the audit record, whose `action` and `about` are set here. In an open shop, it
+/// returns the lost payments that have appeared since.
 ///
 /// # Errors
 /// A group has not answered, or a shard is being repaired. The call can be repeated.
@@ -88,8 +89,8 @@ pub async fn resume(context: &Context, by: AuditEntry, options: Resume) -> Resul
     let open = CatalogueCommand::HoldReturns { are_held: false };
     change_catalogue(context, entry, open).await?;
     super::catch_up(context).await?;
-    // A payment from a settlement report can need a call of its own, which a closed shop does not make. If this step fails, the
-    // reconciliation of its account returns it.
+    // A payment from a settlement report can need a call of its own, which a closed shop does not make. If this step
+    // fails, the reconciliation of its account returns it.
     for payment in lost.iter().filter(|it| it.payment.settlement.is_some()) {
         if let Some(account) = context.accounts.get(payment.listed_as.account()) {
             Box::pin(payment.return_if_lost(context, account)).await?;
@@ -115,7 +116,8 @@ pub async fn refusal(context: &Context, losses: &Losses, options: Resume) -> Opt
     has_changed.then_some(Refusal::ListChanged)
 }
 
-/// Reads the accounts that [`reconcile`](super::reconcile) has not finished, so that no cancelled event is on sale when the shop opens.
+/// Reads the accounts that [`reconcile`](super::reconcile) has not finished, so that no cancelled event is on sale when
+/// the shop opens.
 async fn read_and_survey(context: &Context) -> Result<Survey, Problem> {
     super::check_accounts_exist(context).await?;
     let unread = unread_accounts(context);
@@ -154,8 +156,8 @@ fn forced_at(context: &Context) -> Option<Timestamp> {
     })
 }
 
-/// Finishes what a restore has left open: ends the decisions that have lost their reason, and returns the lost payments and reopens the
-/// sales once a provider answers again. The leader of the system group calls it every few seconds.
+/// Finishes what a restore has left open: ends the decisions that have lost their reason, and returns the lost payments
+/// and reopens the sales once a provider answers again. The leader of the system group calls it every few seconds.
 ///
 /// # Errors
 /// A group has not answered.
@@ -168,7 +170,8 @@ pub async fn follow_up(context: &Context) -> Result<(), Problem> {
         return Ok(());
     }
     let Survey { mut losses, lost } = Box::pin(survey(context, &BTreeMap::new())).await?;
-    // No person has seen this list. A forced resume covers the payments that were begun before it, but no old shop that runs again.
+    // No person has seen this list. A forced resume covers the payments that were begun before it, but no old shop that
+    // runs again.
     losses.restored_at = losses.restored_at.max(forced_at(context));
     match refusal(context, &losses, Resume::default()).await {
         Some(_) => Ok(()),

@@ -1,7 +1,8 @@
 //! Recording of one payment's lines in settlement reports.
 //!
-//! Each listed refund updates the row with its id, as its webhook does. Lines without ids only show how much the ledger lacks. That sum
-//! becomes one row without an id, which later webhooks and reports take over, and about which a person has to decide.
+//! Each listed refund updates the row with its id, as its webhook does. Lines without ids only show how much the ledger
+//! lacks. That sum becomes one row without an id, which later webhooks and reports take over, and about which a person
+//! has to decide.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -46,15 +47,16 @@ impl Returned {
             Box::pin(self.record_sum(context, settlement)).await?;
         }
         self.record_disputes(context, &taken).await?;
-        // The end of a suspension begins the refunds that wait for it, so those that the provider has made are recorded first.
+        // The end of a suspension begins the refunds that wait for it, so those that the provider has made are recorded
+        // first.
         for report in suspensions {
             record(context, order, Command::RecordSuspension(Box::new(report))).await?;
         }
         self.read(context, |it| it.reported_refunds(order) > before).await
     }
 
-    /// Records the failure of the refunds that the provider has accepted until `covered`, and that the reports of that time lack. The
-    /// provider has refused them, and a lost entry has acknowledged that webhook.
+    /// Records the failure of the refunds that the provider has accepted until `covered`, and that the reports of that
+    /// time lack. The provider has refused them, and a lost entry has acknowledged that webhook.
     pub(super) async fn fail_unlisted_refunds(&self, context: &Context, covered: Timestamp) -> Result<(), Problem> {
         let Some(settlement) = &self.payment.settlement else {
             return Ok(());

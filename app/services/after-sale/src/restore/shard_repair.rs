@@ -45,7 +45,8 @@ pub trait BankRecords: Sync {
     /// Lists the waiting bank transfers that the steps of a round end, or that a shard lacks when they open it.
     fn before_steps<'a>(&'a self, steps: &'a [(ShardId, RepairStep)]) -> BoxFuture<'a, Result<(), Problem>>;
 
-    /// Records the bookings, payouts and debits that the open shards lack, or lists them for a clerk. It can be repeated.
+    /// Records the bookings, payouts and debits that the open shards lack, or lists them for a clerk. It can be
+    /// repeated.
     fn compare(&self) -> BoxFuture<'_, Result<(), Problem>>;
 }
 
@@ -89,7 +90,8 @@ pub async fn repair_shards(context: &Context, bank: &dyn BankRecords) -> Result<
     Err(not_ready(format!("the shards do not agree: {cause}")).into())
 }
 
-/// Ends the repair of shards that are open in these generations, after the comparisons of bank records and store credit.
+/// Ends the repair of shards that are open in these generations, after the comparisons of bank records and store
+/// credit.
 async fn end_repair(context: &Context, bank: &dyn BankRecords, generations: &[u8]) -> Result<(), RepairWait> {
     bank.compare().await.map_err(bank_wait)?;
     compare_credit(context).await?;
@@ -186,7 +188,8 @@ async fn copy_ledger(context: &Context, shard: ShardId) -> Result<Ledger, Proble
     }
 }
 
-/// Gives the shards the catalogue's plans. A copy can lack a plan that its shard has confirmed. Returns whether any was missing.
+/// Gives the shards the catalogue's plans. A copy can lack a plan that its shard has confirmed. Returns whether any was
+/// missing.
 async fn install_plans(context: &Context, ledgers: &[Ledger]) -> Result<bool, Problem> {
     let mut has_installed = false;
     let with_phases: Vec<_> = read_catalogue(&*context.backend, |it| it.events().cloned().collect());
@@ -282,8 +285,8 @@ async fn propose(context: &Context, command: CatalogueCommand) -> Result<(), Pro
     outcome.map_err(|rejection| Problem::new(Code::INTERNAL, rejection.to_string()))
 }
 
-/// Stops at a step that is rejected, and describes it. A refund among the steps is only a claim: if the lost entries have paid it, the
-/// reconciliation after the repair finds that before anything is sent.
+/// Stops at a step that is rejected, and describes it. A refund among the steps is only a claim: if the lost entries
+/// have paid it, the reconciliation after the repair finds that before anything is sent.
 async fn apply_steps(context: &Context, steps: Vec<(ShardId, RepairStep)>) -> Result<Option<String>, Problem> {
     for (shard, step) in steps {
         let command = Command::Repair(Box::new(step.clone()));

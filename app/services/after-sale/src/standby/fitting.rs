@@ -107,9 +107,11 @@ fn best_leg(
     Ok(best.map(|(_, _, shard, sections)| searches(shard, &sections, wish.count, wish.is_accessible)))
 }
 
-/// Seats of one shard for a large wish, or else places of one standing section. `sections` have available seats, the best come first.
+/// Seats of one shard for a large wish, or else places of one standing section. `sections` have available seats, the
+/// best come first.
 ///
-/// Each search depends on the seats that the earlier ones take. They therefore run on a copy, and the legs name their results.
+/// Each search depends on the seats that the earlier ones take. They therefore run on a copy, and the legs name their
+/// results.
 fn large_in_one_shard(
     context: &Context,
     record: &EventRecord,
@@ -219,8 +221,9 @@ pub(super) fn is_one_block(record: &EventRecord, legs: impl Iterator<Item = (Sec
     sections.len() == 1 && are_together(&seats, width.unwrap_or(1))
 }
 
-/// Whether the seats of these legs are side by side, in a section whose row has `seats_per_row` cells. They can use one row for each
-/// [`SEATS_PER_LEG_MAX`] seats, each directly behind the one before. Places without numbers are always together.
+/// Whether the seats of these legs are side by side, in a section whose row has `seats_per_row` cells. They can use one
+/// row for each [`SEATS_PER_LEG_MAX`] seats, each directly behind the one before. Places without numbers are always
+/// together.
 pub fn are_together(legs: &[LegSeats], seats_per_row: u16) -> bool {
     let numbered = legs.iter().flat_map(|leg| match leg {
         LegSeats::Numbered(seats) => seats.as_slice(),

@@ -1,7 +1,7 @@
 //! Joining and leaving the waiting list of a sold-out event or area.
 //!
-//! People are known by their address, whichever way they have signed in. Two requests of the same person are therefore one entry, also
-//! from two phones.
+//! People are known by their address, whichever way they have signed in. Two requests of the same person are therefore
+//! one entry, also from two phones.
 
 use api_types::problem::{Code, Problem};
 use api_types::standby::{StandbyEntries, StandbyEntryView, StandbyRequest, StandbyView};

@@ -1,7 +1,7 @@
 //! Sections whose available seats are kept for the waiting list, so that reloading the page does not get them.
 //!
-//! That is a rule of the event, which the ledger follows. It changes as rarely as possible, because each change is an entry in the log of
-//! the shard: a section in which nothing is free stays as it is.
+//! That is a rule of the event, which the ledger follows. It changes as rarely as possible, because each change is an
+//! entry in the log of the shard: a section in which nothing is free stays as it is.
 
 use std::collections::BTreeSet;
 
@@ -50,9 +50,10 @@ pub(crate) async fn keep_seats(context: &Context, record: &EventRecord) -> Resul
 
 /// The sections that people wait for, and the areas that would sell the places of their offers.
 ///
-/// A pool is kept only if it has no places besides those that can be offered now. For example, a request for a weekend pass keeps a
-/// full Friday, and leaves the available places of Saturday on sale. A requested area collects places until they suffice for an
-/// offer, unless it is too small for one. A kept area is not released just before an offer that needs one of its pools.
+/// A pool is kept only if it has no places besides those that can be offered now. For example, a request for a weekend
+/// pass keeps a full Friday, and leaves the available places of Saturday on sale. A requested area collects places
+/// until they suffice for an offer, unless it is too small for one. A kept area is not released just before an offer
+/// that needs one of its pools.
 fn sections_to_keep(
     record: &EventRecord,
     wishes: &[StandbyWish],
@@ -102,7 +103,8 @@ fn sections_to_keep(
     all.filter(is_kept).collect()
 }
 
-/// Maximum number of places of an offer in this section. Only areas have one, because an offer of seats can span sections.
+/// Maximum number of places of an offer in this section. Only areas have one, because an offer of seats can span
+/// sections.
 fn places_max(record: &EventRecord, section: SectionNo) -> u64 {
     let (Some(tier), Some(area)) = (record.plan.section(section), record.plan.area(section)) else {
         return u64::MAX;

@@ -1,6 +1,7 @@
 //! Waiting lists: seats of a sold-out event or area that become available are offered to one person at a time.
 //!
-//! Code and routes call them standby lists. They are not the waiting room, in which buyers wait before they choose seats themselves.
+//! Code and routes call them standby lists. They are not the waiting room, in which buyers wait before they choose
+//! seats themselves.
 //!
 //! Without a list, or with an email to everyone at once, programs would get the freed seats. Only the sections that
 //! people wait for are kept from the public sale, so one person who wants the front rows does not block the balcony.

@@ -1,8 +1,9 @@
-//! The background job of waiting lists: offers available seats to the next in line, and ends offers that were not taken.
+//! The background job of waiting lists: offers available seats to the next in line, and ends offers that were not
+//! taken.
 //!
-//! An offer is an order of the box office (ADR 0052) that the person pays like any other. Its id is written down before the order is
-//! opened, and the mail together with the record that its seats are held. So a new leader repeats the step that was under way, and no
-//! offer is lost or made twice.
+//! An offer is an order of the box office (ADR 0052) that the person pays like any other. Its id is written down before
+//! the order is opened, and the mail together with the record that its seats are held. So a new leader repeats the step
+//! that was under way, and no offer is lost or made twice.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -181,7 +182,8 @@ fn waiting(context: &Context, event: EventId) -> Vec<BuyerId> {
     })
 }
 
-/// Removes and notifies all people who can no longer get an offer. A person with an offer stays until its order has ended.
+/// Removes and notifies all people who can no longer get an offer. A person with an offer stays until its order has
+/// ended.
 async fn end_wait(context: &Context, record: &EventRecord) -> Result<(), Problem> {
     let event = record.plan.event;
     for persons in waiting(context, event).chunks(ENDED_AT_ONCE) {
@@ -382,7 +384,8 @@ impl List<'_> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
     Wait,
-    /// The order has to be opened, even if the person has left the list: this ensures that no earlier request can open it later.
+    /// The order has to be opened, even if the person has left the list: this ensures that no earlier request can open
+    /// it later.
     Open,
     Close(CloseReason),
     Record(StandbyResult),

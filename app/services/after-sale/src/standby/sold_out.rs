@@ -28,8 +28,8 @@ pub(super) fn sections(context: &Context, record: &EventRecord) -> Result<Vec<Se
     })
 }
 
-/// The public areas in their sale period whose places are all sold, or kept for the waiting list. Places that are only reserved
-/// can become available within minutes, so they do not count as sold.
+/// The public areas in their sale period whose places are all sold, or kept for the waiting list. Places that are only
+/// reserved can become available within minutes, so they do not count as sold.
 fn sold_out_areas<'a>(
     record: &'a EventRecord,
     counts: &'a [CountsView],

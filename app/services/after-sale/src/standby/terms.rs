@@ -11,7 +11,8 @@ use super::fitting::public_sections;
 /// The shortest time in which people can answer an offer.
 pub(crate) const OFFER_MS_MIN: u64 = 30 * 60_000;
 
-/// Of the time that is left until the list closes, an offer takes at most this part, so that others get a chance as well.
+/// Of the time that is left until the list closes, an offer takes at most this part, so that others get a chance as
+/// well.
 const PARTS: u64 = 4;
 
 const MINUTE_MS: u64 = 60_000;
@@ -26,8 +27,8 @@ pub(crate) fn closes_at(record: &EventRecord, rules: StandbyRules) -> Option<Tim
     before.into_iter().chain(sale_end).min()
 }
 
-/// Whether the event's offers can be paid. They are paid online, so tickets with a price need a payment provider. Otherwise the list
-/// counts as closed.
+/// Whether the event's offers can be paid. They are paid online, so tickets with a price need a payment provider.
+/// Otherwise the list counts as closed.
 pub(crate) fn is_payable(context: &Context, record: &EventRecord) -> bool {
     let mut sections = public_sections(record).filter_map(|it| record.plan.section(it));
     !context.accounts.lacks_provider(record.organizer) || sections.all(|it| it.price.is_zero())

@@ -1,6 +1,7 @@
 //! The email to a house's admins about a webhook that has stopped without their decision.
 //!
-//! The catalogue records the report after the emails are in the outbox, so only a change of the leader in between repeats them.
+//! The catalogue records the report after the emails are in the outbox, so only a change of the leader in between
+//! repeats them.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,5 @@
-//! Outgoing webhooks by the Standard Webhooks specification (ADR 0092). The payment provider's notices are handled in [`sale::payment_notices`].
+//! Outgoing webhooks by the Standard Webhooks specification (ADR 0092). The payment provider's notices are handled in
+//! [`sale::payment_notices`].
 //!
 //! URLs can contain tokens, so they are stored encrypted, and appear in no audit record, log message or metric.
 

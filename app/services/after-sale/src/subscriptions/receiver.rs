@@ -1,7 +1,8 @@
 //! A subscription's receiver: its encrypted URL, and the admin who has chosen it.
 //!
-//! The receiver reads the house's facts on that admin's authority, so it gets nothing while they are no admin, or once their API key has
-//! ended. This follows from the members and keys at each moment, and no removal, revocation or erasure has to update subscriptions.
+//! The receiver reads the house's facts on that admin's authority, so it gets nothing while they are no admin, or once
+//! their API key has ended. This follows from the members and keys at each moment, and no removal, revocation or
+//! erasure has to update subscriptions.
 
 use api_types::problem::{Code, Problem};
 use base::Context;
@@ -50,7 +51,8 @@ pub(super) fn set_admin(context: &Context, settings: &mut Settings, caller: &Cal
     settings.key = caller.key.filter(|_| context.records_key_setups());
 }
 
-/// Whether the member who has chosen the receiver is no admin of the house any more, or the key that has chosen it has ended.
+/// Whether the member who has chosen the receiver is no admin of the house any more, or the key that has chosen it has
+/// ended.
 pub(super) fn has_lost_its_admin(context: &Context, subscription: &Subscription) -> bool {
     let (house, admin) = (subscription.house, subscription.settings.admin);
     let has_left = admin.is_some_and(|Admin { person, is_staff }| {
@@ -61,8 +63,8 @@ pub(super) fn has_lost_its_admin(context: &Context, subscription: &Subscription)
     has_left || key.is_some_and(|id| context.has_key_ended(id))
 }
 
-/// The key of an organizer's program that has chosen a receiver below cluster version 8. Only the key's holder was recorded then, so
-/// this is the newest valid key of that name, or else the newest one.
+/// The key of an organizer's program that has chosen a receiver below cluster version 8. Only the key's holder was
+/// recorded then, so this is the newest valid key of that name, or else the newest one.
 fn earlier_key(context: &Context, settings: &Settings) -> Option<KeyId> {
     let person = settings.admin.filter(|_| settings.key.is_none())?.person;
     // Only people have a record.
@@ -79,8 +81,8 @@ fn earlier_key(context: &Context, settings: &Settings) -> Option<KeyId> {
     })
 }
 
-/// Completes one of the subscriptions that were stored at an earlier cluster version: encrypts its URL (below 6), and names its key
-/// (below 8). A failure is repeated by the next call.
+/// Completes one of the subscriptions that were stored at an earlier cluster version: encrypts its URL (below 6), and
+/// names its key (below 8). A failure is repeated by the next call.
 pub(super) async fn complete_earlier(context: &Context) {
     let mut all = context.backend.subscriptions().into_values();
     let incomplete = all.find_map(|one| {

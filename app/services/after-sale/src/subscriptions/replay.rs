@@ -51,7 +51,8 @@ pub async fn replay(
     subscription_view(context, &*current(context, known.id).await?)
 }
 
-/// Moves the cursor behind the fact that has failed, if that is `message_id`. The earlier facts of its group have been delivered.
+/// Moves the cursor behind the fact that has failed, if that is `message_id`. The earlier facts of its group have been
+/// delivered.
 async fn skip(
     context: &Context,
     audit: &AuditContext,

@@ -1,7 +1,8 @@
 //! Pauses between the attempts of a message.
 //!
-//! The first pauses are short and grow by half, so that a receiver that fails at random delays its queue by milliseconds per
-//! message. With doubling pauses, the expected delay at a failure rate of 50 % would be bounded only by the longest pause.
+//! The first pauses are short and grow by half, so that a receiver that fails at random delays its queue by
+//! milliseconds per message. With doubling pauses, the expected delay at a failure rate of 50 % would be bounded only
+//! by the longest pause.
 
 use ledger::Timestamp;
 
@@ -15,7 +16,8 @@ const PAUSE_MS_MAX: u64 = 3_600_000;
 /// The shortest pause after a status that reports overload.
 const OVERLOAD_PAUSE_MS_MIN: u64 = 1_000;
 
-/// The pause after this number of consecutive failures. `random` shortens it by up to a fifth, but not below `Retry-After`.
+/// The pause after this number of consecutive failures. `random` shortens it by up to a fifth, but not below
+/// `Retry-After`.
 pub fn pause_ms(failures: u32, answer: Option<&WebhookAnswer>, now: Timestamp, random: u64) -> u64 {
     let grown = (1..failures.min(64)).fold(PAUSE_MS_MIN, |pause, _| pause + pause / 2);
     let grown = grown.min(PAUSE_MS_MAX);

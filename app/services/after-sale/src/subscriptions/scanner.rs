@@ -1,8 +1,8 @@
 //! One reader of the feed for all subscriptions.
 //!
-//! Each read fills every inbox whose cursor lies in the range that is read, so subscriptions that keep up share one decoding of each
-//! fact. A round has at most two reads of bounded size: one for the subscription that is least behind, and one for the others in
-//! turn. Replays and slow receivers therefore neither delay the others nor occupy the node.
+//! Each read fills every inbox whose cursor lies in the range that is read, so subscriptions that keep up share one
+//! decoding of each fact. A round has at most two reads of bounded size: one for the subscription that is least behind,
+//! and one for the others in turn. Replays and slow receivers therefore neither delay the others nor occupy the node.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -139,7 +139,8 @@ async fn scan(context: &Context, first: &Channel, channels: &[Arc<Channel>]) {
 }
 
 impl Target<'_> {
-    /// Adds a wanted fact if the read, which began at `from`, has covered everything between the inbox's cursor and the fact.
+    /// Adds a wanted fact if the read, which began at `from`, has covered everything between the inbox's cursor and the
+    /// fact.
     fn offer(&mut self, from: &Cursor, group: ShardId, line: &Arc<FeedLine>) -> bool {
         let mut inbox = self.channel.lock();
         let covered = from.next_of(group)..=line.number;

@@ -1,7 +1,9 @@
-//! The task of the system group's leader: it runs a worker for each subscription, scans the feed for them, and commits their progress.
+//! The task of the system group's leader: it runs a worker for each subscription, scans the feed for them, and commits
+//! their progress.
 //!
-//! Every entry of the system group costs the shards' leaders work. Progress of all subscriptions is therefore one command a second at
-//! most, and positions that have only skipped facts are committed rarely. A new leader repeats what was not committed.
+//! Every entry of the system group costs the shards' leaders work. Progress of all subscriptions is therefore one
+//! command a second at most, and positions that have only skipped facts are committed rarely. A new leader repeats what
+//! was not committed.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

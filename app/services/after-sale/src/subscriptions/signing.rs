@@ -32,8 +32,9 @@ pub(super) fn verification_key(root: &[u8; 32], subscription: &Subscription) -> 
     }
 }
 
-/// The header `webhook-signature`: signatures with the present secret, and with each earlier one that has not expired. Ed25519 has
-/// two forms, and libraries know either: `v1a` signs the content, and `v2a` the hash of the subscription's id and the content.
+/// The header `webhook-signature`: signatures with the present secret, and with each earlier one that has not expired.
+/// Ed25519 has two forms, and libraries know either: `v1a` signs the content, and `v2a` the hash of the subscription's
+/// id and the content.
 pub(super) fn signatures(
     root: &[u8; 32],
     subscription: &Subscription,

@@ -1,4 +1,5 @@
-//! Delivery to one receiver: one request at a time, in the order of the inbox. A message that fails is repeated before any later one.
+//! Delivery to one receiver: one request at a time, in the order of the inbox. A message that fails is repeated before
+//! any later one.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

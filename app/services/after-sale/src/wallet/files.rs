@@ -150,7 +150,8 @@ impl UnsignedPass {
         })
     }
 
-    /// The same ticket for a phone whose code was replaced. It may be a stranger's, so it does not learn for whom the ticket is now.
+    /// The same ticket for a phone whose code was replaced. It may be a stranger's, so it does not learn for whom the
+    /// ticket is now.
     pub fn without_code(self, token: String) -> Self {
         let content = Ticket {
             is_void: true,
@@ -193,7 +194,8 @@ impl UnsignedPass {
     }
 }
 
-/// Signs the update of a pass. It uses no pool, because all phones ask at once after a change, and none of them may be refused.
+/// Signs the update of a pass. It uses no pool, because all phones ask at once after a change, and none of them may be
+/// refused.
 pub(super) async fn sign(
     context: &Context,
     pictures: &Arc<WalletPictures>,

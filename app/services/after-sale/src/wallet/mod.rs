@@ -1,4 +1,5 @@
-//! Tickets in Apple Wallet and Google Wallet, if the operator has configured signing keys (`docs/operators/wallets.md`).
+//! Tickets in Apple Wallet and Google Wallet, if the operator has configured signing keys
+//! (`docs/operators/wallets.md`).
 //!
 //! The formats are in the crate `wallets`. Passes in Google Wallet are not updated: the holder adds the ticket again.
 //!

@@ -1,8 +1,8 @@
-//! Push notifications for Apple Wallet about changed tickets. A notification has no content: the device then requests its passes
-//! ([`super::updates`]).
+//! Push notifications for Apple Wallet about changed tickets. A notification has no content: the device then requests
+//! its passes ([`super::updates`]).
 //!
-//! The people's store has a hash of what each phone shows. The leader of the system group compares it with what the ticket shows now,
-//! so no change is missed, regardless of its origin and of leader changes.
+//! The people's store has a hash of what each phone shows. The leader of the system group compares it with what the
+//! ticket shows now, so no change is missed, regardless of its origin and of leader changes.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,8 +1,8 @@
-//! The web service of Apple's "Adding a Web Service to Update Passes": a device registers for changes of a pass, lists the
-//! changed passes after a push notification, and fetches them.
+//! The web service of Apple's "Adding a Web Service to Update Passes": a device registers for changes of a pass, lists
+//! the changed passes after a push notification, and fetches them.
 //!
-//! The protocol lets a phone name a tag of what it has. The tag is a hash of everything that its tickets show, so the cluster has to
-//! remember no times of changes.
+//! The protocol lets a phone name a tag of what it has. The tag is a hash of everything that its tickets show, so the
+//! cluster has to remember no times of changes.
 
 use std::sync::Arc;
 

@@ -1,8 +1,8 @@
 //! `Last-Modified` of passes for Apple Wallet, which makes conditional requests by date.
 //!
-//! The cluster stores no times of changes. A pass is therefore sent with the current time, and the node remembers which content
-//! it has sent at that time. Any other date, such as one from another node, gets the whole pass. Dates increase with each
-//! change, so a proxy that compares them (RFC 9110, section 13.1.3) does not withhold one.
+//! The cluster stores no times of changes. A pass is therefore sent with the current time, and the node remembers which
+//! content it has sent at that time. Any other date, such as one from another node, gets the whole pass. Dates increase
+//! with each change, so a proxy that compares them (RFC 9110, section 13.1.3) does not withhold one.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};

@@ -1,4 +1,5 @@
-//! The way back from the archive: each shard of the event gets its slice through its log, and then the catalogue makes the event live.
+//! The way back from the archive: each shard of the event gets its slice through its log, and then the catalogue makes
+//! the event live.
 
 use std::sync::Arc;
 
@@ -30,7 +31,8 @@ pub(super) async fn restore(context: &Context, archived: &ArchivedEvent) -> Resu
     let shards = archived.contents.shards.iter().copied();
     let shards: Vec<_> = shards.map(|it| restore_slice(context, &open, it)).collect();
     try_join_all(shards).await?;
-    // The file is given up with the next command. A repair of a shard continues from this replica, so it must have the event by then.
+    // The file is given up with the next command. A repair of a shard continues from this replica, so it must have the
+    // event by then.
     for shard in &archived.contents.shards {
         context.backend.catch_up(*shard, DEADLINE).await?;
     }

@@ -1,7 +1,9 @@
-//! The way into the archive: seal the event in each of its shards, store its file, record it in the catalogue, drop it from the shards.
+//! The way into the archive: seal the event in each of its shards, store its file, record it in the catalogue, drop it
+//! from the shards.
 //!
-//! Safety: a shard accepts a seal only when its messages about the event are acknowledged, and a message that arrives breaks the seal.
-//! If all seals are intact after the last one was committed, no message is in flight, and the event cannot change any more.
+//! Safety: a shard accepts a seal only when its messages about the event are acknowledged, and a message that arrives
+//! breaks the seal. If all seals are intact after the last one was committed, no message is in flight, and the event
+//! cannot change any more.
 
 use std::time::Duration;
 
@@ -139,7 +141,8 @@ fn contents(context: &Context, file: &EventFile, id: BlobId) -> Contents {
     }
 }
 
-/// Drops an event from the shards if the catalogue has archived it with this seal, and unseals it if that attempt has ended otherwise.
+/// Drops an event from the shards if the catalogue has archived it with this seal, and unseals it if that attempt has
+/// ended otherwise.
 pub(super) async fn settle(context: &Context, event: EventId, seal: u64) -> Result<(), Problem> {
     context.backend.catch_up(SYSTEM, DEADLINE).await?;
     let (is_current, status) = read_catalogue(&*context.backend, |catalogue| {
@@ -155,7 +158,8 @@ pub(super) async fn settle(context: &Context, event: EventId, seal: u64) -> Resu
     };
     for outcome in propose_in_shards(context, event, command).await? {
         match outcome {
-            // The seal is gone, usually because a restore has begun. Otherwise the shard may have more than the file, and keeps it.
+            // The seal is gone, usually because a restore has begun. Otherwise the shard may have more than the file,
+            // and keeps it.
             Err(Rejection::SealStale) if is_current => {
                 let command = ArchiveCommand::BeginRestore {
                     event,

@@ -1,4 +1,5 @@
-//! The job of the system group's leader: it begins to archive what is due, and completes what the catalogue and the shards show as begun.
+//! The job of the system group's leader: it begins to archive what is due, and completes what the catalogue and the
+//! shards show as begun.
 //!
 //! It keeps nothing that a new leader would need. Commands of a former leader are refused by their seal.
 

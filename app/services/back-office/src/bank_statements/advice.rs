@@ -1,6 +1,7 @@
 //! Reasons of listed payments, by the present state of their orders.
 //!
-//! An entry keeps the reason of its last comparison. Its order can be paid in another way since, get another price, or end.
+//! An entry keeps the reason of its last comparison. Its order can be paid in another way since, get another price, or
+//! end.
 
 use api_types::bank::{BankEntryView, BankReason};
 use api_types::problem::Problem;

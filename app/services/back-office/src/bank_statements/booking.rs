@@ -1,7 +1,9 @@
 //! Payment of an order with an entry, in three steps that can be repeated after an interruption:
 //!
-//! 1. The entry and the order's claim are stored together, so an order has one entry, and an entry pays one order at a time.
-//! 2. The payment is recorded like a clerk's. If it replaces one that the bank has taken back, that chargeback is undone instead.
+//! 1. The entry and the order's claim are stored together, so an order has one entry, and an entry pays one order at a
+//!    time.
+//! 2. The payment is recorded like a clerk's. If it replaces one that the bank has taken back, that chargeback is
+//!    undone instead.
 //! 3. The entry is closed, or listed with the reason why the order cannot be paid.
 
 use std::collections::BTreeMap;

@@ -65,7 +65,8 @@ pub(crate) fn alert(context: &Context, house: HouseId) -> Result<Option<BankAler
     }))
 }
 
-/// Carries out a decision about an entry, or dismisses a notice, a hold, or a transfer that is in no file or blocks its file.
+/// Carries out a decision about an entry, or dismisses a notice, a hold, or a transfer that is in no file or blocks its
+/// file.
 pub async fn resolve(
     context: &Context,
     caller: Caller,
@@ -164,7 +165,8 @@ fn note_spare(books: &Books, order: Option<OrderId>, amount: Money) -> Result<Op
     Ok(Some(books.next(&mut claim)))
 }
 
-/// A clerk may have recorded the payment on the order's page since the import. The entry then gets that reason, and a second decision.
+/// A clerk may have recorded the payment on the order's page since the import. The entry then gets that reason, and a
+/// second decision.
 async fn refuse_if_recorded(books: &Books, caller: &Caller, entry: &mut Record<Entry>) -> Result<(), Problem> {
     let reference = entry.content.reference.clone();
     let Some(reference) = reference.filter(|_| entry.content.reason != BankReason::Recorded) else {

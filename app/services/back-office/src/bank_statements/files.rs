@@ -1,9 +1,10 @@
 //! Payout files (pain.001) with refunds of transfers, and with returned payments.
 //!
-//! A refund enters a file only after the ledger has accepted its payout, so no counter and no other file can pay it again. The
-//! transfer is stored before that, so an interruption cannot lose it. A transfer that a bank would refuse is held back before its
-//! payout, and so stays a debt. A file stays listed until it is sent. If a debit puts the money of one of its transfers
-//! in doubt, it cannot be downloaded until the debit is cleared up or a clerk has removed that transfer. Nothing else changes it.
+//! A refund enters a file only after the ledger has accepted its payout, so no counter and no other file can pay it
+//! again. The transfer is stored before that, so an interruption cannot lose it. A transfer that a bank would refuse is
+//! held back before its payout, and so stays a debt. A file stays listed until it is sent. If a debit puts the money of
+//! one of its transfers in doubt, it cannot be downloaded until the debit is cleared up or a clerk has removed that
+//! transfer. Nothing else changes it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -80,7 +81,8 @@ pub(super) fn request_id(transfer: &Record<Transfer>) -> u64 {
     (transfer.id as u64).max(1)
 }
 
-/// Whether a debit has taken back the money of a transfer's order, or may have. For debits of release 0.5, only the claim records that.
+/// Whether a debit has taken back the money of a transfer's order, or may have. For debits of release 0.5, only the
+/// claim records that.
 fn has_debit(books: &Books, transfer: &Record<Transfer>) -> Result<bool, Problem> {
     let Some(order) = transfer.order else {
         return Ok(false);
@@ -143,7 +145,8 @@ fn obstacle(debtor: &Debtor, transfer: &Record<Transfer>) -> Option<HeldReason> 
     )
 }
 
-/// A refund whose payout is recorded has to be transferred, unless a reversal has taken its money back, or no file can have it.
+/// A refund whose payout is recorded has to be transferred, unless a reversal has taken its money back, or no file can
+/// have it.
 pub(super) fn can_dismiss(books: &Books, transfer: &Record<Transfer>) -> Result<bool, Problem> {
     let Some(order) = transfer.order.filter(|_| transfer.content.is_debt) else {
         return Ok(true);
@@ -337,8 +340,8 @@ pub async fn create(
     view.ok_or_else(|| failure.unwrap_or_else(nothing))
 }
 
-/// Stores transfers with their file, or as closed. Those about which a concurrent request has decided are left out. `None` if none has
-/// entered the file.
+/// Stores transfers with their file, or as closed. Those about which a concurrent request has decided are left out.
+/// `None` if none has entered the file.
 async fn store(
     books: &Books,
     audit: &AuditContext,

@@ -261,7 +261,8 @@ fn line(books: &Books, entry: bank::Entry) -> Result<Line, Problem> {
     })
 }
 
-/// The beginning of a text. References that would be cut off come first, because the orders of a debit are found by them.
+/// The beginning of a text. References that would be cut off come first, because the orders of a debit are found by
+/// them.
 fn stored_text(text: &str, references: &BTreeSet<Reference>) -> String {
     let kept = shortened(text, TEXT_CHARS_MAX);
     if kept.len() == text.len()

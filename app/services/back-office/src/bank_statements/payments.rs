@@ -1,4 +1,5 @@
-//! Index from a payer or a text to the orders that a payment has paid. A reversal repeats both, and may name no order or another one.
+//! Index from a payer or a text to the orders that a payment has paid. A reversal repeats both, and may name no order
+//! or another one.
 
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry::{Occupied, Vacant};

@@ -1,4 +1,5 @@
-//! Comparison of a file's lines with the stored entries and with the orders. It changes nothing, so the preview uses it too.
+//! Comparison of a file's lines with the stored entries and with the orders. It changes nothing, so the preview uses it
+//! too.
 
 use std::borrow::Cow;
 use std::collections::btree_map::Entry::{Occupied, Vacant};
@@ -168,7 +169,8 @@ fn has_paid_an_order(books: &Books, line: &Line) -> Result<bool, Problem> {
     Ok(found.iter().any(|it| !it.is_empty()) || link.order.is_some())
 }
 
-/// IBAN and amount of the payments that a clerk can return. Tables do not mark reversals, so an equal debit counts as one.
+/// IBAN and amount of the payments that a clerk can return. Tables do not mark reversals, so an equal debit counts as
+/// one.
 fn returnable(books: &Books, lines: &[Line]) -> Result<BTreeSet<(String, Money)>, Problem> {
     let credits = lines.iter().filter(|line| !line.is_debit);
     let mut all: BTreeSet<_> = credits.map(|it| (it.party.iban.clone(), it.amount)).collect();
@@ -210,8 +212,9 @@ fn stored<'a, 'k>(
     Ok(steps)
 }
 
-/// The entry that a line repeats, which learns what the line knows. Two lines of one statement are two payments, and so are lines
-/// with different ids of the bank. An earlier key does not find entries of the line's own mapping, which are other transactions.
+/// The entry that a line repeats, which learns what the line knows. Two lines of one statement are two payments, and so
+/// are lines with different ids of the bank. An earlier key does not find entries of the line's own mapping, which are
+/// other transactions.
 fn recognize<'a>(steps: &'a mut [Step], line: &Line, is_earlier_key: bool) -> Option<&'a mut Step> {
     let bank_id = |step: &Step| step.entry.content.bank_id;
     let is_other = |step: &Step| is_earlier_key && step.entry.content.form == line.form;
@@ -356,7 +359,8 @@ impl Planner<'_> {
         Ok(step)
     }
 
-    /// The transfer that a debit names. An unknown one is stored too, because returning its entry again would give it the same id.
+    /// The transfer that a debit names. An unknown one is stored too, because returning its entry again would give it
+    /// the same id.
     fn close_transfer(&mut self, line: &Line) -> Result<Option<Record<Transfer>>, Problem> {
         let id = line
             .transfer

@@ -1,7 +1,8 @@
 //! The booking of an entry that is less than the price of its order.
 //!
-//! The order's price is lowered to what has arrived, so no refund can exceed that. Further listed payments for the order count as
-//! instalments, and are merged into the entry when the booking begins. If it is refused, their money is listed in that entry.
+//! The order's price is lowered to what has arrived, so no refund can exceed that. Further listed payments for the
+//! order count as instalments, and are merged into the entry when the booking begins. If it is refused, their money is
+//! listed in that entry.
 
 use api_types::bank::BankReason;
 use api_types::problem::{Code, Problem};
@@ -12,8 +13,8 @@ use super::booking::Standing;
 use super::records::{Books, Entry, Record};
 use crate::office::pay::lower_price;
 
-/// Prepares the booking of a related entry whose shortfall a clerk has accepted, and moves the money of the further instalments
-/// into it. Returns these closed; they have to be saved together with the entry.
+/// Prepares the booking of a related entry whose shortfall a clerk has accepted, and moves the money of the further
+/// instalments into it. Returns these closed; they have to be saved together with the entry.
 ///
 /// # Errors
 /// `PAYMENT_SHORT` if the entry brings back only a part of a reversal: a sold order's price cannot be lowered.

@@ -1,7 +1,8 @@
 //! Transfers that a lost payout file may have paid.
 //!
-//! A bank can book a whole file as one debit, which names none of its transfers and may not have been imported yet. So after a restore,
-//! each waiting transfer stays out of new files until a clerk has confirmed that it is unpaid. Its payout can be recorded.
+//! A bank can book a whole file as one debit, which names none of its transfers and may not have been imported yet. So
+//! after a restore, each waiting transfer stays out of new files until a clerk has confirmed that it is unpaid. Its
+//! payout can be recorded.
 
 use api_types::bank::BankParty;
 use api_types::problem::Problem;

@@ -81,8 +81,8 @@ pub fn bytes(event: &Value) -> Result<Bytes, Problem> {
     }
 }
 
-/// The content of a draft that is like an event, except for its times. Without `opens_at`, its sale opens as long before it as that
-/// of the event.
+/// The content of a draft that is like an event, except for its times. Without `opens_at`, its sale opens as long
+/// before it as that of the event.
 pub fn copy(
     context: &Context,
     record: &EventRecord,

@@ -1,7 +1,8 @@
 //! Publication of a draft's further dates: copies of its event, in one production or as nights of one tour.
 //!
-//! [`check`] runs before any event exists, so a draft with a fault publishes nothing. The id of each date is derived from the draft's,
-//! and the draft is deleted last. After an interruption, publishing it again therefore adds only the missing dates.
+//! [`check`] runs before any event exists, so a draft with a fault publishes nothing. The id of each date is derived
+//! from the draft's, and the draft is deleted last. After an interruption, publishing it again therefore adds only the
+//! missing dates.
 
 use api_types::batches::{DATES_MAX, ItemRefusal};
 use api_types::drafts::{FurtherDate, FurtherDates};

@@ -1,7 +1,7 @@
 //! Drafts: events that are not published yet.
 //!
-//! A draft contains the beginning of the request that creates an event. Only its house and operators see it. [`publish`] turns it into
-//! an event, and [`series`] copies an event to many dates.
+//! A draft contains the beginning of the request that creates an event. Only its house and operators see it.
+//! [`publish`] turns it into an event, and [`series`] copies an event to many dates.
 
 mod answers;
 mod content;

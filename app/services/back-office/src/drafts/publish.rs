@@ -1,7 +1,7 @@
 //! Publication of a draft: creates its event and its further dates, then deletes it.
 //!
-//! The event's id is derived from the draft's house and id. So a draft becomes at most one event, and a repeated request finds that
-//! event after the draft is gone.
+//! The event's id is derived from the draft's house and id. So a draft becomes at most one event, and a repeated
+//! request finds that event after the draft is gone.
 
 use api_types::drafts::{DeleteQuery, PublishRequest};
 use api_types::events::CreatedAnswer;
@@ -22,8 +22,8 @@ pub(super) fn publish_key(draft: DraftId) -> String {
 }
 
 /// # Errors
-/// `DRAFT_CHANGED` for another revision, and the refusals of [`create`]. `IDEMPOTENCY_KEY_REUSED` if the draft was published before
-/// with other content, or its event was deleted.
+/// `DRAFT_CHANGED` for another revision, and the refusals of [`create`]. `IDEMPOTENCY_KEY_REUSED` if the draft was
+/// published before with other content, or its event was deleted.
 pub async fn publish(
     context: &Context,
     caller: Caller,
@@ -74,7 +74,8 @@ pub async fn publish(
     }
 }
 
-/// The event of a draft that is gone. Its house is no longer known, and operators have none, so the caller's events are searched.
+/// The event of a draft that is gone. Its house is no longer known, and operators have none, so the caller's events are
+/// searched.
 async fn published_before(context: &Context, caller: &Caller, id: &str) -> Result<Option<CreatedAnswer>, Problem> {
     let Some(key) = text::parse_id(id).map(DraftId).map(publish_key) else {
         return Ok(None);

@@ -1,7 +1,7 @@
 //! Series of dates: copies of an event, as drafts or published. They join its production.
 //!
-//! The id of each draft is derived from the series' key and the date, and the id of its event from the draft's. A repeated request
-//! therefore creates nothing twice.
+//! The id of each draft is derived from the series' key and the date, and the id of its event from the draft's. A
+//! repeated request therefore creates nothing twice.
 
 use api_types::batches::{DATES_MAX, DateResult, SeriesAnswer, SeriesRequest};
 use api_types::drafts::{NewDraft, PublishRequest};
@@ -96,7 +96,8 @@ struct Series<'a> {
 }
 
 impl Series<'_> {
-    /// Returns the id of the event if the date is published. `draft_id` names the draft while it exists, also after a refusal.
+    /// Returns the id of the event if the date is published. `draft_id` names the draft while it exists, also after a
+    /// refusal.
     async fn copy(&self, starts_at: Timestamp, draft_id: &mut Option<String>) -> Result<Option<String>, Problem> {
         let (context, original) = (self.context, text::id(self.original.plan.event.0));
         let opens_together = self.opens_at.is_some();
@@ -144,7 +145,8 @@ impl Series<'_> {
         ids_of_key(self.original.organizer, key)
     }
 
-    /// The event of a date that an earlier request has finished. The original may have changed since, so it is not copied again.
+    /// The event of a date that an earlier request has finished. The original may have changed since, so it is not
+    /// copied again.
     fn published_before(&self, key: &str) -> Option<String> {
         let (backend, (draft, event)) = (&self.context.backend, self.ids(key));
         let is_finished = self.context.any_event(event).is_some() && !backend.drafts().contains_key(&draft);

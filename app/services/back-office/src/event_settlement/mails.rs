@@ -1,5 +1,6 @@
-//! The daily email with a settlement as a mail source. An email is due while a recipient's `mailed_until` is before the latest morning,
-//! so a new leader continues where the last one has stopped, and mornings that an outage has missed become one email.
+//! The daily email with a settlement as a mail source. An email is due while a recipient's `mailed_until` is before the
+//! latest morning, so a new leader continues where the last one has stopped, and mornings that an outage has missed
+//! become one email.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};

@@ -1,5 +1,5 @@
-//! The settlement of an event or a tour, which a promoter gives to the artist. It is unrelated to the settlement reports of payment
-//! providers.
+//! The settlement of an event or a tour, which a promoter gives to the artist. It is unrelated to the settlement
+//! reports of payment providers.
 //!
 //! | module | contents |
 //! |---|---|

@@ -20,8 +20,9 @@ pub struct Morning {
     pub is_undated: bool,
 }
 
-/// The latest morning up to `now`; `None` if the event is not live. A tour has the mornings of its last night that is not cancelled.
-/// Every morning after the event counts as the last one, so that an email follows even if the end has moved into the past.
+/// The latest morning up to `now`; `None` if the event is not live. A tour has the mornings of its last night that is
+/// not cancelled. Every morning after the event counts as the last one, so that an email follows even if the end has
+/// moved into the past.
 pub fn latest(catalogue: &Catalogue, scope: SettlementScope, now: Timestamp) -> Option<Morning> {
     let record = if scope.is_tour {
         let nights = catalogue.tour(scope.event).filter(|it| !it.plan.is_phase());

@@ -1,5 +1,5 @@
-//! One pass over the orders of an event. Each slice takes a turn in the pool `calculations`, and a shard is locked for one order at a
-//! time. An order is read together with its postings, so tickets and money agree even during a sale.
+//! One pass over the orders of an event. Each slice takes a turn in the pool `calculations`, and a shard is locked for
+//! one order at a time. An order is read together with its postings, so tickets and money agree even during a sale.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};

@@ -25,7 +25,8 @@ pub(super) struct Contact {
     pub language: String,
     /// When the list was last saved, in milliseconds.
     pub saved_at: u64,
-    /// The member who has added the address, and whether an operator had made them an organizer. `None` for an operator.
+    /// The member who has added the address, and whether an operator had made them an organizer. `None` for an
+    /// operator.
     admin: Option<(u128, bool)>,
 }
 
@@ -39,8 +40,8 @@ impl Contact {
         serde_json::from_slice(&plain).ok()
     }
 
-    /// Whether the entry gets no further email: the member who has added it is no admin any more, or a restore has brought it back
-    /// after its person's erasure.
+    /// Whether the entry gets no further email: the member who has added it is no admin any more, or a restore has
+    /// brought it back after its person's erasure.
     pub fn is_void(&self, context: &Context, house: u128, person: BuyerId) -> bool {
         read_people(&*context.backend, |people, _| {
             let has_left = self

@@ -34,8 +34,8 @@ pub async fn read(
     sum(&settled).ok_or_else(rejections::unknown_event)
 }
 
-/// Live and archived nights, by their start. Only an archived event's file names its tour, so the beginnings of those files are read
-/// whose events were created since the tour's first night.
+/// Live and archived nights, by their start. Only an archived event's file names its tour, so the beginnings of those
+/// files are read whose events were created since the tour's first night.
 async fn nights(context: &Context, member: &EventRecord) -> Result<Vec<Arc<EventRecord>>, Problem> {
     let tour = member.plan.tour_id();
     let since = context.any_event(tour).map(|first| first.created_at());

@@ -1,4 +1,5 @@
-//! Archiving and restoring of events by organizers and operators, and the list of archived events. Nothing here loads a file.
+//! Archiving and restoring of events by organizers and operators, and the list of archived events. Nothing here loads a
+//! file.
 
 use std::cmp::Reverse;
 use std::sync::Arc;

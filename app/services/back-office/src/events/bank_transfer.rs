@@ -1,4 +1,5 @@
-//! An event's terms for bank transfer at the checkout. Orders that wait for a transfer keep their deadlines when the terms change.
+//! An event's terms for bank transfer at the checkout. Orders that wait for a transfer keep their deadlines when the
+//! terms change.
 
 use std::ops::RangeInclusive;
 

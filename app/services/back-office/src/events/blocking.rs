@@ -1,7 +1,7 @@
 //! Blocking and unblocking of seats by the box office, with or without a name.
 //!
-//! The request names only the seats that change. So concurrent edits are safe, and seats that are blocked while they are held or
-//! sold are not lost, as they would be in a list of all blocked seats that was read from the map.
+//! The request names only the seats that change. So concurrent edits are safe, and seats that are blocked while they
+//! are held or sold are not lost, as they would be in a list of all blocked seats that was read from the map.
 
 use std::collections::BTreeSet;
 
@@ -153,8 +153,8 @@ fn changed_block(
     Ok(block)
 }
 
-/// The command that makes `correction`, and blocks the seats of imported tickets. They leave their other named blocks, whose release
-/// would put them on sale.
+/// The command that makes `correction`, and blocks the seats of imported tickets. They leave their other named blocks,
+/// whose release would put them on sale.
 pub(crate) fn with_imported_seats(
     record: &EventRecord,
     mut correction: CorrectEvent,
@@ -204,7 +204,8 @@ fn store_block(details: &mut EventDetails, block: NamedBlock) -> Result<(), Prob
     Ok(())
 }
 
-/// The command that makes `correction`, and blocks and then releases these seats. `None` if the event would stay as it is.
+/// The command that makes `correction`, and blocks and then releases these seats. `None` if the event would stay as it
+/// is.
 pub(super) fn with_seats(
     record: &EventRecord,
     mut correction: CorrectEvent,

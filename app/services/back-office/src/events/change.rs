@@ -1,7 +1,7 @@
 //! Changes of a published event.
 //!
-//! The hall never changes. When name, place or time change, people who have tickets get a mail. The start is fixed once the event has
-//! begun, and everything else once the event and its sale are over.
+//! The hall never changes. When name, place or time change, people who have tickets get a mail. The start is fixed once
+//! the event has begun, and everything else once the event and its sale are over.
 
 use after_sale::gate::door_rules;
 use after_sale::holders::resales::reschedule_resales;
@@ -105,8 +105,8 @@ pub async fn change(
     })
 }
 
-/// Makes a change that starts from the event's latest version, also while others change it. `None` changes nothing. Returns the
-/// version afterwards.
+/// Makes a change that starts from the event's latest version, also while others change it. `None` changes nothing.
+/// Returns the version afterwards.
 pub(crate) async fn save(
     context: &Context,
     event: EventId,

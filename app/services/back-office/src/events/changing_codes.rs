@@ -1,4 +1,5 @@
-//! The setting for rotating ticket codes. It is fixed once a ticket is sold, because buyers may have printed their codes.
+//! The setting for rotating ticket codes. It is fixed once a ticket is sold, because buyers may have printed their
+//! codes.
 
 use std::collections::BTreeSet;
 

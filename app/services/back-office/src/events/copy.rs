@@ -20,8 +20,8 @@ use sale::events::areas::{area_view, day_view};
 use super::request::default_release_window_s;
 use super::shift::Shift;
 
-/// The request for an event that begins at `starts_at` and is otherwise like this one. All other times keep their distance to the
-/// beginning, by the clock of the venue.
+/// The request for an event that begins at `starts_at` and is otherwise like this one. All other times keep their
+/// distance to the beginning, by the clock of the venue.
 ///
 /// # Errors
 /// This node does not have the event's hall plan yet.
@@ -90,8 +90,9 @@ pub(crate) fn request_like(
     })
 }
 
-/// Lets the areas of a copy open, and their price tiers end, at the same times as those of the `original`. `request` is the result of
-/// [`request_like`] for `starts_at`. An area that would open too late for an earlier date keeps its shifted times.
+/// Lets the areas of a copy open, and their price tiers end, at the same times as those of the `original`. `request` is
+/// the result of [`request_like`] for `starts_at`. An area that would open too late for an earlier date keeps its
+/// shifted times.
 pub(crate) fn sell_areas_together(request: &mut CreateRequest, original: &EventRecord, starts_at: Timestamp) {
     for (area, original) in request.areas.iter_mut().zip(&original.details.areas) {
         let end = area.ends_at.as_deref().and_then(text::parse_time);

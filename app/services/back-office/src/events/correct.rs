@@ -1,4 +1,5 @@
-//! Corrections of a published event: prices, limits, seats that are for sale, numbers of places, and the begin of the sale.
+//! Corrections of a published event: prices, limits, seats that are for sale, numbers of places, and the begin of the
+//! sale.
 //!
 //! A corrected event is validated like a new one. Unpaid orders keep their prices, and tickets stay valid.
 
@@ -61,7 +62,8 @@ pub(crate) fn corrected_plan(
     Ok((with_added_tiers(rules, details), sections))
 }
 
-/// While seats are kept for the waiting list, so are the tiers that go on sale. The list's next pass releases those that it does not need.
+/// While seats are kept for the waiting list, so are the tiers that go on sale. The list's next pass releases those
+/// that it does not need.
 fn with_kept_sections(mut rules: EventRules, before: &[SectionPlan], after: &[SectionPlan]) -> EventRules {
     let is_online = |section: &SectionPlan| {
         section

@@ -28,8 +28,8 @@ pub async fn delete(context: &Context, caller: Caller, audit: AuditContext, even
     }
 }
 
-/// Checks in each of its shards that the sale is closed there and that no order exists. A closed sale is never opened again,
-/// so this stays true.
+/// Checks in each of its shards that the sale is closed there and that no order exists. A closed sale is never opened
+/// again, so this stays true.
 async fn check_unused(context: &Context, record: &EventRecord) -> Result<(), Problem> {
     let in_use = |detail: &'static str| Err(Problem::new(Code::EVENT_IN_USE, detail));
     let event = record.plan.event;

@@ -30,7 +30,8 @@ fn selections_of(back: &HeldBack) -> impl Iterator<Item = Selection<'_>> {
 /// Sections with their prices, in the order of the hall.
 ///
 /// # Errors
-/// A category without a price (each is named by its key or its name), a price for no category, or a seat that the hall does not have.
+/// A category without a price (each is named by its key or its name), a price for no category, or a seat that the hall
+/// does not have.
 pub(crate) fn sections(
     hall: &Hall,
     prices: &BTreeMap<String, CategoryPrice>,

@@ -50,8 +50,8 @@ pub(super) async fn joinable(
     Ok(Some(night))
 }
 
-/// Whether the tour of a night has a phase that has not ended, and all of its nights on sale are paused. A further night must not end
-/// that pause.
+/// Whether the tour of a night has a phase that has not ended, and all of its nights on sale are paused. A further
+/// night must not end that pause.
 pub(super) fn is_tour_paused(context: &Context, night: &EventRecord) -> bool {
     let (members, now) = (Members::of(context, night), context.backend.now());
     let nights = members.nights.iter().map(|it| &it.plan.rules);

@@ -9,8 +9,8 @@ use base::identity::Caller;
 use sale::events::browse;
 use sale::events::filter::Filter;
 
-/// The caller's own events: those of an organizer's houses, or of the one in `Usher-House`; the only one of a key for one
-/// event; and all for operators.
+/// The caller's own events: those of an organizer's houses, or of the one in `Usher-House`; the only one of a key for
+/// one event; and all for operators.
 pub async fn list(
     context: &Context,
     caller: Caller,

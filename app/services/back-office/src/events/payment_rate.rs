@@ -10,16 +10,16 @@ use payments::PaymentGateway;
 /// Most people buy within this time after the opening.
 const RUSH_MS: u64 = 3_600_000;
 
-/// A rate that was lowered is at least this part of what the account serves, also if other events use all of it: payments
-/// above the limit are delayed and not lost.
+/// A rate that was lowered is at least this part of what the account serves, also if other events use all of it:
+/// payments above the limit are delayed and not lost.
 const LEAST_PART: u64 = 10;
 
-/// Lowers the rate at which a waiting room admits people to what the house's accounts can serve. Events that open at about the same
-/// time and have an account in common share the limit.
+/// Lowers the rate at which a waiting room admits people to what the house's accounts can serve. Events that open at
+/// about the same time and have an account in common share the limit.
 ///
 /// # Errors
-/// The rate is above what may be asked for. `field` names it in the request. `NOT_READY` if this node can use no account of
-/// the house.
+/// The rate is above what may be asked for. `field` names it in the request. `NOT_READY` if this node can use no
+/// account of the house.
 pub(crate) fn fit(
     context: &Context,
     event: EventId,

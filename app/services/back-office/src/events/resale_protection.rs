@@ -1,8 +1,9 @@
 //! The switch "Protect against resale" (`about.resale_protection`).
 //!
-//! It sets ordinary settings, which the checkout and the ledger enforce: a required name for each ticket, no transfers, and resale. While
-//! it is on, a change that undoes one of them is refused, because each gap would make the others useless. Its stored flag also locks the
-//! names ([`sale::orders::answers::names`]) and delays all codes ([`sale::tickets::delivery`]).
+//! It sets ordinary settings, which the checkout and the ledger enforce: a required name for each ticket, no transfers,
+//! and resale. While it is on, a change that undoes one of them is refused, because each gap would make the others
+//! useless. Its stored flag also locks the names ([`sale::orders::answers::names`]) and delays all codes
+//! ([`sale::tickets::delivery`]).
 
 use api_types::events::About;
 use api_types::problem::Problem;

@@ -1,8 +1,8 @@
 //! Times that follow when a change of an event moves its start or its days.
 //!
-//! A move to another day takes along all times in the event's details, except those that the request changes itself. A delay within the
-//! day leaves them as they are, unless the start would pass one of them. At an event with days, it corrects only the first day.
-//! If the time zone changes together with the start, these rules apply to local times.
+//! A move to another day takes along all times in the event's details, except those that the request changes itself. A
+//! delay within the day leaves them as they are, unless the start would pass one of them. At an event with days, it
+//! corrects only the first day. If the time zone changes together with the start, these rules apply to local times.
 
 use api_types::events::{About, Area, ChangeRequest, TimeKind};
 use api_types::problem::Problem;
@@ -77,7 +77,8 @@ fn is_correction(details: &EventDetails, first: &Day, start: Timestamp) -> bool 
     start < first.ends_at && !Shift::between(details, first.starts_at, start).is_to_another_day()
 }
 
-/// The shift of an event whose days all move, the first one to another date. `None` if the request adds, removes or corrects days.
+/// The shift of an event whose days all move, the first one to another date. `None` if the request adds, removes or
+/// corrects days.
 fn shift_of_days(before: &EventDetails, days: &[Day]) -> Option<Shift> {
     let named = |known: &Day| days.iter().find(|day| day.name == known.name);
     let stays = |known: &Day| match named(known) {
@@ -108,7 +109,8 @@ fn shift_of(about: &About, before: &EventDetails) -> Option<Shift> {
     (shift.is_to_another_day() || passes_one).then_some(shift)
 }
 
-/// `doors`, `after_sale` and areas are replaced as a whole, so a request repeats the times in them that it does not change.
+/// `doors`, `after_sale` and areas are replaced as a whole, so a request repeats the times in them that it does not
+/// change.
 fn follow_repeated(about: Option<&mut About>, areas: &mut [Area], before: &EventDetails, after: &EventDetails) {
     let follow = |given: &mut Option<String>, [known, moved]: [Option<Timestamp>; 2]| {
         if known.is_some() && time(given) == known {

@@ -1,5 +1,5 @@
-//! Control of a sale: the organizer opens, pauses, resumes or closes it. Operators do the same at their own listener, through
-//! [`change_sale`].
+//! Control of a sale: the organizer opens, pauses, resumes or closes it. Operators do the same at their own listener,
+//! through [`change_sale`].
 
 use api_types::events::{REASON_CHARS_MAX, SaleAnswer, SaleRequest};
 use api_types::problem::{Code, FieldCause, Problem};
@@ -17,7 +17,8 @@ use super::request::ADMIT_PER_MINUTE_MAX;
 
 /// Attempts to change an event that is changed concurrently.
 const ATTEMPTS_MAX: usize = 8;
-/// The action that repeats the refunds which have failed for lack of funds, as a repeated `cancel` does. It leaves the sale as it is.
+/// The action that repeats the refunds which have failed for lack of funds, as a repeated `cancel` does. It leaves the
+/// sale as it is.
 const RETRY_REFUNDS: &str = "retry_refunds";
 const RETRY_REFUNDS_AUDITED: &str = "sale.retry_refunds";
 
@@ -101,7 +102,8 @@ pub(crate) async fn change_sale(
     Err(Problem::new(Code::VERSION_CONFLICT, "the event is being changed by others").retry_after_s(1))
 }
 
-/// Stores the reason before the cancellation, whose emails read it. An empty one removes that of an attempt that has failed.
+/// Stores the reason before the cancellation, whose emails read it. An empty one removes that of an attempt that has
+/// failed.
 async fn save_reason(
     context: &Context,
     event: EventId,

@@ -26,8 +26,8 @@ pub(super) fn assign(context: &Context, requested: Option<&str>, record: &mut Ev
     change(context, event, house, &record.name, requested, details)
 }
 
-/// Makes `requested` the event's slug; former ones stay. An empty text stands for the default. That of an unlisted event is no slug
-/// at all, because a slug can be guessed.
+/// Makes `requested` the event's slug; former ones stay. An empty text stands for the default. That of an unlisted
+/// event is no slug at all, because a slug can be guessed.
 pub(super) fn change(
     context: &Context,
     event: EventId,
@@ -72,7 +72,8 @@ pub(super) fn unique_default(record: &EventRecord) -> Vec<String> {
     Vec::from_iter(last.filter(|slug| is_slug(slug)))
 }
 
-/// The name, then with the day, with the day and the time, and with the end of the id. Empty for a name without Latin letters or digits.
+/// The name, then with the day, with the day and the time, and with the end of the id. Empty for a name without Latin
+/// letters or digits.
 fn defaults(event: EventId, name: &str, details: &EventDetails) -> Vec<String> {
     let name = words(name);
     if name.is_empty() {

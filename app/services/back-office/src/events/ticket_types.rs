@@ -1,7 +1,7 @@
 //! Changes to the ticket types of a published event.
 //!
-//! Orders store a type's number, so types are only appended, and retired instead of removed. Requests select them by name, because
-//! the numbers can differ between the dates of a production.
+//! Orders store a type's number, so types are only appended, and retired instead of removed. Requests select them by
+//! name, because the numbers can differ between the dates of a production.
 
 use api_types::events::{PRICE_MAX, TicketTypeChange, TicketTypeRequest};
 use api_types::problem::Problem;

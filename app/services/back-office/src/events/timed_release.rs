@@ -1,7 +1,7 @@
 //! Timed release of named blocks, a job of the system group's leader.
 //!
-//! A release is the command of a release by hand: one correction that unblocks the seats and removes the block, if the event is
-//! still at the version that was read. So it is never half done, and a late or repeated one frees nothing.
+//! A release is the command of a release by hand: one correction that unblocks the seats and removes the block, if the
+//! event is still at the version that was read. So it is never half done, and a late or repeated one frees nothing.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

@@ -1,4 +1,5 @@
-//! The one list of the times in an event's details. Copies, changes of the start and postponements all move times through it.
+//! The one list of the times in an event's details. Copies, changes of the start and postponements all move times
+//! through it.
 
 use api_types::events::TimeKind;
 use catalogue::EventDetails;
@@ -8,7 +9,8 @@ use ledger::Timestamp;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct TimeKey {
     pub kind: TimeKind,
-    /// The index or number of the day, door, area, block, deadline, promo code or phase; 0 for a time of the whole event.
+    /// The index or number of the day, door, area, block, deadline, promo code or phase; 0 for a time of the whole
+    /// event.
     pub owner: usize,
     /// The index of a tier in its area; otherwise 0.
     pub tier: usize,

@@ -1,7 +1,8 @@
 //! Repetition of an event's refunds that have become debts because the provider's account lacked funds.
 //!
-//! A background task of this node asks for them in batches, and only while the shard has few provider calls under way, so that buyers
-//! of other events can still pay. It keeps no state: if the node stops, the rest stays debts, and the organizer asks again.
+//! A background task of this node asks for them in batches, and only while the shard has few provider calls under way,
+//! so that buyers of other events can still pay. It keeps no state: if the node stops, the rest stays debts, and the
+//! organizer asks again.
 
 use std::time::Duration;
 
@@ -25,7 +26,8 @@ const PAUSE: Duration = Duration::from_millis(100);
 
 /// The refunds that repeat the order's unfunded debts and no other.
 ///
-/// Their tickets are void, and stay so. Other debts must not be repeated: the provider may have paid one whose result never came.
+/// Their tickets are void, and stay so. Other debts must not be repeated: the provider may have paid one whose result
+/// never came.
 pub(super) fn refunds_to_repeat(ledger: &Ledger, order: &Order) -> Vec<RefundScope> {
     if ledger.is_disputed(order.id) || ledger.is_suspended(order.id) {
         return Vec::new();

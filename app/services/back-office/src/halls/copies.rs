@@ -1,8 +1,8 @@
 //! Cache of the reduced copies of pictures (ADR 0100).
 //!
-//! A node makes a copy at its first request and keeps it in memory, so pictures of earlier releases have copies too, and nothing is
-//! replicated. It makes one copy at a time, on the pool that reads uploads, because a decoded picture can take over 100 MB.
-//! The copy counts there for the house that owns the picture, so houses take turns (ADR 0126).
+//! A node makes a copy at its first request and keeps it in memory, so pictures of earlier releases have copies too,
+//! and nothing is replicated. It makes one copy at a time, on the pool that reads uploads, because a decoded picture
+//! can take over 100 MB. The copy counts there for the house that owns the picture, so houses take turns (ADR 0126).
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -33,8 +33,8 @@ type Turn = Arc<tokio::sync::Mutex<()>>;
 #[derive(Default)]
 pub struct PictureCopies {
     cache: Mutex<Cache>,
-    /// Each is held while a copy of a house's picture is made, so a house has one original in memory and one place in the pool. Its
-    /// other requests wait here, because the pool would refuse those of a long list of events.
+    /// Each is held while a copy of a house's picture is made, so a house has one original in memory and one place in
+    /// the pool. Its other requests wait here, because the pool would refuse those of a long list of events.
     turns: Mutex<BTreeMap<Option<HouseId>, Turn>>,
 }
 
@@ -46,7 +46,8 @@ struct Cache {
     bytes: usize,
 }
 
-/// The copy of the picture `id` in the size with the name `size`. A picture that cannot be decoded is returned in its original size.
+/// The copy of the picture `id` in the size with the name `size`. A picture that cannot be decoded is returned in its
+/// original size.
 ///
 /// # Errors
 /// `NOT_FOUND` for an unknown size; `DOCUMENT_UNKNOWN`; `NOT_READY` if no reachable node has the file; `OVERLOADED`.

@@ -1,4 +1,5 @@
-//! Descriptions of documents for the catalogue, and the conversion into files of those that an earlier release has stored.
+//! Descriptions of documents for the catalogue, and the conversion into files of those that an earlier release has
+//! stored.
 
 use api_types::problem::{Code, Problem};
 use base::halls::image;

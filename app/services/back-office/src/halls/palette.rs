@@ -43,7 +43,8 @@ impl<'a> Group<'a> {
         u64::from(self.range[1].saturating_sub(self.range[0])).pow(2) * self.pixels.len() as u64
     }
 
-    /// Cuts in the middle of the range instead of at the median, so that equal colours stay together and plain areas stay plain.
+    /// Cuts in the middle of the range instead of at the median, so that equal colours stay together and plain areas
+    /// stay plain.
     fn split(self) -> [Self; 2] {
         let (middle, mut lower) = (self.range[0].midpoint(self.range[1]), 0);
         for at in 0..self.pixels.len() {

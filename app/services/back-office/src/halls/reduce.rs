@@ -1,6 +1,7 @@
 //! Reduction of a picture to the pixels and bytes of a [`Target`], for copies and for uploads.
 //!
-//! The result shows the whole picture, upright and in sRGB; a logo loses its empty margins. It is a PNG if the picture has transparent parts or is a plain drawing, and otherwise a JPEG.
+//! The result shows the whole picture, upright and in sRGB; a logo loses its empty margins. It is a PNG if the picture
+//! has transparent parts or is a plain drawing, and otherwise a JPEG.
 
 use std::io::Cursor;
 
@@ -29,7 +30,8 @@ pub(super) struct Target {
     /// The largest width and height, in pixels.
     pub bounds: [u32; 2],
     pub bytes_max: usize,
-    /// If a JPEG is too large with the first quality, it gets the second. Below that, fewer pixels look better than more artifacts.
+    /// If a JPEG is too large with the first quality, it gets the second. Below that, fewer pixels look better than
+    /// more artifacts.
     pub qualities: [u8; 2],
     pub trims_margins: bool,
 }
@@ -117,7 +119,8 @@ fn swaps_sides(orientation: Orientation) -> bool {
     matches!(orientation, Rotate90 | Rotate270 | Rotate90FlipH | Rotate270FlipH)
 }
 
-/// Encodes the picture with fewer and fewer pixels until the file is small enough. The file of a single pixel fits every size.
+/// Encodes the picture with fewer and fewer pixels until the file is small enough. The file of a single pixel fits
+/// every size.
 fn shrink_to_fit(
     image: &DynamicImage,
     bytes_max: usize,
@@ -144,8 +147,8 @@ fn within(image: DynamicImage, [width, height]: [u32; 2]) -> DynamicImage {
     }
 }
 
-/// Multiplies the colours by their opacity, so that scaling does not mix the colour of invisible pixels into the edges. Returns whether
-/// any pixel is transparent.
+/// Multiplies the colours by their opacity, so that scaling does not mix the colour of invisible pixels into the edges.
+/// Returns whether any pixel is transparent.
 fn premultiply(image: &mut DynamicImage) -> bool {
     if !image.has_alpha() {
         return false;

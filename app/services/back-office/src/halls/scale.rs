@@ -26,11 +26,12 @@ const PIXELS_MAX: usize = 64 << 20;
 /// Panoramas of phones are 16,000 pixels wide.
 const SIDE_MAX: usize = 30_000;
 
-/// Of a picture with more than 16 million pixels. Photographs have fewer than 50 pixels for each byte, plain drawings some hundred.
+/// Of a picture with more than 16 million pixels. Photographs have fewer than 50 pixels for each byte, plain drawings
+/// some hundred.
 const PIXELS_PER_BYTE_MAX: usize = 1_000;
 
-/// A picture that can be stored: the given one without its metadata. It is encoded again if it is too large or has Exif data, whose
-/// orientation the writers of tickets and wallet passes ignore.
+/// A picture that can be stored: the given one without its metadata. It is encoded again if it is too large or has Exif
+/// data, whose orientation the writers of tickets and wallet passes ignore.
 ///
 /// # Errors
 /// Why the bytes are no picture, or one with too many pixels or with colours that cannot be kept.
@@ -68,8 +69,9 @@ fn has_acceptable_size(picture: &Picture) -> bool {
         && (pixels <= 4_000 * 4_000 || pixels <= picture.bytes * PIXELS_PER_BYTE_MAX)
 }
 
-/// The WebP decoder allocates a lossy frame before it compares its size with the canvas. A frame is a chunk `VP8 `, or the chunk
-/// after an alpha channel (RFC 9649); its header has a start code, a width and a height (RFC 6386, section 9.1).
+/// The WebP decoder allocates a lossy frame before it compares its size with the canvas. A frame is a chunk `VP8 `, or
+/// the chunk after an alpha channel (RFC 9649); its header has a start code, a width and a height (RFC 6386, section
+/// 9.1).
 fn has_frame_beyond_canvas(webp: &[u8], canvas: &Picture) -> bool {
     let is_too_large = |chunk: usize| {
         let header = webp.get(chunk + 11..chunk + 18);

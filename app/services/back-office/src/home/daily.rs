@@ -46,8 +46,8 @@ impl Calendar {
         }
     }
 
-    /// The position of a time's day among those that are shown; `None` for an earlier day. The ledger's clock may be ahead of this
-    /// node's, so later times count for today.
+    /// The position of a time's day among those that are shown; `None` for an earlier day. The ledger's clock may be
+    /// ahead of this node's, so later times count for today.
     fn shown_day(&self, at: Timestamp) -> Option<usize> {
         let begun = self.begins.partition_point(|begin| *begin <= at);
         begun.checked_sub(DAYS + 1)
@@ -129,7 +129,8 @@ pub(super) fn archived_with_sales(calendar: &Calendar, entries: &[Entry]) -> u64
     entries.iter().filter(is_missing).count() as u64
 }
 
-/// Whether an event may have had sales since `begin` that are not counted. The summary of an archived event has no days.
+/// Whether an event may have had sales since `begin` that are not counted. The summary of an archived event has no
+/// days.
 fn is_missing_since(entry: &Entry, begin: Timestamp) -> bool {
     match &entry.event {
         AnyEvent::Live(_) => false,

@@ -1,7 +1,8 @@
 //! The figures of the back office's home page.
 //!
-//! They come from the running totals of the ledgers, and from the summaries of archived events. The only orders that are read are those
-//! that may have a problem. The alert of the fraud review is the stored result of its latest automatic run.
+//! They come from the running totals of the ledgers, and from the summaries of archived events. The only orders that
+//! are read are those that may have a problem. The alert of the fraud review is the stored result of its latest
+//! automatic run.
 //!
 //! | module | contents |
 //! |---|---|
@@ -37,7 +38,8 @@ use crate::season::filter::SeasonFilter;
 struct Entry {
     event: AnyEvent,
     date: Date,
-    /// The id of its tour if that has several nights, and otherwise of its production. The events of a group share a row.
+    /// The id of its tour if that has several nights, and otherwise of its production. The events of a group share a
+    /// row.
     group: u128,
     sales: EventSales,
 }

@@ -1,5 +1,5 @@
-//! Members as other members see them: with the invited email address. An invitation must not reveal whether that address
-//! has an account, or its owner's name.
+//! Members as other members see them: with the invited email address. An invitation must not reveal whether that
+//! address has an account, or its owner's name.
 
 use api_types::houses::MemberView;
 use base::Context;
@@ -87,7 +87,8 @@ pub(super) fn view_of_member(context: &Context, caller: &Caller, found: &StoredM
     }
 }
 
-/// The contact details that the caller discloses by inviting others: a person's profile, or the name of a program's key.
+/// The contact details that the caller discloses by inviting others: a person's profile, or the name of a program's
+/// key.
 pub(super) fn invited_contact(context: &Context, caller: &Caller) -> Contact {
     let key = caller.key.and_then(|key| context.backend.api_key(key));
     let person = read_people(&*context.backend, |people, _| people.person(caller.person).cloned());

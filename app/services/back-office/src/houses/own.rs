@@ -139,8 +139,8 @@ fn keeps_logos_of(context: &Context, house: HouseId) -> bool {
     !context.any_events(is_own).is_empty()
 }
 
-/// Limits the houses that an organizer gets by leaving them. A house without a name cannot invite, so its founder cannot leave it.
-/// Operators can name any house.
+/// Limits the houses that an organizer gets by leaving them. A house without a name cannot invite, so its founder
+/// cannot leave it. Operators can name any house.
 fn check_houses_founded(context: &Context, caller: &Caller, house: HouseId) -> Result<(), Problem> {
     let (own, number) = read_people(&*context.backend, |people, _| {
         people.own_house_with_number(caller.person)

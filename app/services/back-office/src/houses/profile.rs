@@ -117,7 +117,8 @@ fn email_text(given: &str) -> Result<String, String> {
     text.ok_or_else(|| format!("1 to {EMAIL_TEXT_CHARS_MAX} characters"))
 }
 
-/// `None` for an empty IBAN. The stored one need not fit its country, because forms send it back with every change of the house.
+/// `None` for an empty IBAN. The stored one need not fit its country, because forms send it back with every change of
+/// the house.
 fn bank_account(given: &BankAccount, house: &House) -> Result<Option<catalogue::BankAccount>, Problem> {
     if given.iban.trim().is_empty() {
         return Ok(None);

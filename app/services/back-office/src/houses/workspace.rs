@@ -1,6 +1,7 @@
 //! A member's current house and event, for the navigation of the back office.
 //!
-//! It reads only the local replica of the system group, so it never waits. It grants nothing: each route checks rights itself.
+//! It reads only the local replica of the system group, so it never waits. It grants nothing: each route checks rights
+//! itself.
 
 use api_types::houses::HouseView;
 use base::Context;

@@ -1,7 +1,7 @@
 //! The cap on the memory of all imported tickets, and the share of a house in it.
 //!
-//! The tickets are in all shards and the houses in the catalogue, so the node that takes an import decides, before it stores the first
-//! ticket. Imports at the same moment can exceed the cap by a list each.
+//! The tickets are in all shards and the houses in the catalogue, so the node that takes an import decides, before it
+//! stores the first ticket. Imports at the same moment can exceed the cap by a list each.
 
 use std::collections::BTreeMap;
 
@@ -71,7 +71,8 @@ impl ImportedBytes {
     }
 }
 
-/// A list that needs no more memory than the tickets that it replaces always passes, so a house above its share can still void them.
+/// A list that needs no more memory than the tickets that it replaces always passes, so a house above its share can
+/// still void them.
 ///
 /// # Errors
 /// `IMPORTED_TICKETS_MAX` if the house has no room for the list.

@@ -12,11 +12,12 @@ use ledger::limits::IMPORTS_PER_COMMAND_MAX;
 
 use super::store;
 
-/// Leaves only the code and the section of each imported ticket, and adds the number of changed ones to `count`. Validity and scans stay, so that the
-/// event's attendance does not change.
+/// Leaves only the code and the section of each imported ticket, and adds the number of changed ones to `count`.
+/// Validity and scans stay, so that the event's attendance does not change.
 ///
 /// # Errors
-/// A ticket cannot be decrypted, or a command has failed. A repetition continues with the tickets that still have details.
+/// A ticket cannot be decrypted, or a command has failed. A repetition continues with the tickets that still have
+/// details.
 pub(crate) async fn erase_details(context: &Context, record: &EventRecord, count: &mut u64) -> Result<(), Problem> {
     let (event, mut next) = (record.plan.event, Some(TicketId(0)));
     while let Some(first) = next {

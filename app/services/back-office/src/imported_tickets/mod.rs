@@ -48,7 +48,8 @@ pub async fn authorize(context: &Context, caller: &Caller, event_id: &str) -> Re
     Ok(record)
 }
 
-/// Imports the tickets in `file` into an event that [`authorize`] has returned. With `query.check` the file is only read.
+/// Imports the tickets in `file` into an event that [`authorize`] has returned. With `query.check` the file is only
+/// read.
 ///
 /// Tickets under an open question are left out, and the seats of the valid ones are taken off sale.
 pub async fn create(

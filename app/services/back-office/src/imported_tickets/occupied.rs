@@ -1,7 +1,7 @@
 //! The event's record of the places that its imported tickets occupy ([`catalogue::imported`]).
 //!
-//! The record is raised before tickets are stored, and counted from the stored tickets afterwards. So an interruption can keep too much
-//! off sale, and the next import or deletion corrects that.
+//! The record is raised before tickets are stored, and counted from the stored tickets afterwards. So an interruption
+//! can keep too much off sale, and the next import or deletion corrects that.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -121,8 +121,8 @@ impl Occupied {
     }
 }
 
-/// Makes the record agree with the stored tickets. Each change is followed by another count, because a concurrent import may have
-/// stored tickets meanwhile.
+/// Makes the record agree with the stored tickets. Each change is followed by another count, because a concurrent
+/// import may have stored tickets meanwhile.
 pub(super) async fn recount(context: &Context, audit: &AuditContext, record: &EventRecord) -> Result<(), Problem> {
     if !has_sale(context, record) {
         return Ok(());

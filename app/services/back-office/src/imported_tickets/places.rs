@@ -1,7 +1,7 @@
 //! The seats and places that the tickets of a list get, so that none is sold twice.
 //!
-//! A ticket whose place is taken or not found is left out until the caller accepts it. Only a ticket that names no place at all is stored
-//! meanwhile, unless the event has areas, whose days it would ignore.
+//! A ticket whose place is taken or not found is left out until the caller accepts it. Only a ticket that names no
+//! place at all is stored meanwhile, unless the event has areas, whose days it would ignore.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -40,8 +40,8 @@ pub(super) struct Placement {
 }
 
 impl Placement {
-    /// Finds the places of the valid tickets, and asks about those that get none. `others` are the places of the valid tickets that
-    /// are not among `updates`.
+    /// Finds the places of the valid tickets, and asks about those that get none. `others` are the places of the valid
+    /// tickets that are not among `updates`.
     pub fn plan(
         context: &Context,
         record: &EventRecord,
@@ -116,7 +116,8 @@ impl Placement {
                     true
                 }
                 Some(Place::Seat(seat)) if self.seats_of_others.contains(&seat) => {
-                    // Otherwise the open question about the other ticket comes first, since its answer can free the seat.
+                    // Otherwise the open question about the other ticket comes first, since its answer can free the
+                    // seat.
                     if query.void_missing == Some(false) {
                         taken.push(places.seat(seat.0, seat.1).label());
                     }

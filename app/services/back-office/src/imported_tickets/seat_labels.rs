@@ -1,6 +1,7 @@
 //! Matching of another system's labels to the seats and standing sections of an event.
 //!
-//! Labels are compared as sequences of words and numbers, so `Row F, Seat 07` is `F7`. A label that fits several seats matches none.
+//! Labels are compared as sequences of words and numbers, so `Row F, Seat 07` is `F7`. A label that fits several seats
+//! matches none.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -40,7 +41,8 @@ impl Place {
     }
 }
 
-/// The form in which labels are compared. It has no comma and no colon, and is its own key, so that a query can list it.
+/// The form in which labels are compared. It has no comma and no colon, and is its own key, so that a query can list
+/// it.
 pub(super) fn key(label: &str) -> String {
     let mut parts = Vec::new();
     for word in words(label) {
@@ -98,7 +100,8 @@ impl Sections {
     }
 }
 
-/// The sections except donations, each with the name of its block or area, and its own. All tiers of an area have its oldest section.
+/// The sections except donations, each with the name of its block or area, and its own. All tiers of an area have its
+/// oldest section.
 fn sections<'a>(places: &'a Places<'_>) -> impl Iterator<Item = (SectionNo, &'a Layout, [String; 2])> {
     let record = places.record();
     let all = (0..).map(SectionNo).zip(&record.plan.sections);

@@ -1,7 +1,8 @@
 //! The emails with the tickets of an event that is protected against resale.
 //!
-//! They use the reminders' queue, which has one entry for each person. That entry is the email of the person's first order. The emails of
-//! further orders are put into the outbox before the entry is finished, so a change of leader can repeat one, but loses none.
+//! They use the reminders' queue, which has one entry for each person. That entry is the email of the person's first
+//! order. The emails of further orders are put into the outbox before the entry is finished, so a change of leader can
+//! repeat one, but loses none.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +19,8 @@ use sale::tickets::delivery::delivered_later;
 
 use super::reminder::EventReminder;
 
-/// Emails all tickets at once after the protection was turned off, unless they were sent. `before` is the event with the protection.
+/// Emails all tickets at once after the protection was turned off, unless they were sent. `before` is the event with
+/// the protection.
 pub(crate) async fn deliver_now(context: &Context, before: &EventRecord) -> Result<(), Problem> {
     let now = context.backend.now();
     if EventReminder::delivery_of(before, now).is_some_and(|it| it.is_stored(context)) {

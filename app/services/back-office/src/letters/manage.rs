@@ -127,7 +127,8 @@ fn check_sendable(context: &Context, events: &[EventId], people: &BTreeSet<Buyer
     check_limit(context, events, 0)
 }
 
-/// Checks that each of the events may have another announcement. `others` is the number of further emails that count as announcements.
+/// Checks that each of the events may have another announcement. `others` is the number of further emails that count as
+/// announcements.
 pub(crate) fn check_limit(context: &Context, events: &[EventId], others: usize) -> Result<(), Problem> {
     let most = read_people(&*context.backend, |people, _| {
         let count = |event: &EventId| {

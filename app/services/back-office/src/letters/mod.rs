@@ -1,7 +1,8 @@
-//! Announcements (`letters` in the API): emails to the ticket holders of an event, one of its days, a part of the hall, or a ticket type.
+//! Announcements (`letters` in the API): emails to the ticket holders of an event, one of its days, a part of the hall,
+//! or a ticket type.
 //!
-//! The people's store keeps an announcement with its recipients, each of whom gets one email, however many tickets they have
-//! (`people::Letter`).
+//! The people's store keeps an announcement with its recipients, each of whom gets one email, however many tickets they
+//! have (`people::Letter`).
 //!
 //! | module | contents |
 //! |---|---|

@@ -1,5 +1,5 @@
-//! Recipients of an announcement: the holders of valid tickets and extras that match its filter. A donation counts only if the
-//! filter names it.
+//! Recipients of an announcement: the holders of valid tickets and extras that match its filter. A donation counts only
+//! if the filter names it.
 
 use std::collections::BTreeSet;
 
@@ -87,7 +87,8 @@ pub(super) fn held_places(context: &Context, order: &Order) -> Result<Vec<HeldPl
     Ok(held)
 }
 
-/// Buyers with a token of another issuer have no address here, and those at the counter only if a clerk has entered one.
+/// Buyers with a token of another issuer have no address here, and those at the counter only if a clerk has entered
+/// one.
 pub(crate) fn has_address(context: &Context, person: BuyerId, order: OrderId) -> bool {
     let (is_known, was_corrected) = read_people(&*context.backend, |people, _| {
         let (entered, file) = (people.customer(person, order), people.order_file(person, order));

@@ -1,8 +1,9 @@
 //! Scheduling of the reminder on the day before an event.
 //!
-//! At 10:00 the leader stores a letter to the people whose first day is tomorrow. Its id follows from the event and that time, so a new
-//! leader or a change of the hour adds no second one, and another date has its own. It goes to those who hold tickets when it is stored,
-//! which is later if the event has moved or its reminder was turned on since. Later buyers have only just been sent their tickets.
+//! At 10:00 the leader stores a letter to the people whose first day is tomorrow. Its id follows from the event and
+//! that time, so a new leader or a change of the hour adds no second one, and another date has its own. It goes to
+//! those who hold tickets when it is stored, which is later if the event has moved or its reminder was turned on since.
+//! Later buyers have only just been sent their tickets.
 //!
 //! An event that is protected against resale has such a letter at its time of delivery too ([`super::delivery`]).
 
@@ -34,7 +35,8 @@ use crate::lists::source;
 
 const PAUSE: Duration = Duration::from_secs(10);
 
-/// Longer than from a reminder's time to the end of the next day. The letter is kept for this long, so that it is not stored again.
+/// Longer than from a reminder's time to the end of the next day. The letter is kept for this long, so that it is not
+/// stored again.
 const KEPT_MS: u64 = 2 * 24 * 3_600_000;
 
 /// The orders in which each recipient has tickets.

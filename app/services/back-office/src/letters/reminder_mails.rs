@@ -1,5 +1,5 @@
-//! The queue of reminders of events. Each email is written from the present state, so a holder whose tickets are gone, or whose event
-//! was cancelled or postponed, gets none.
+//! The queue of reminders of events. Each email is written from the present state, so a holder whose tickets are gone,
+//! or whose event was cancelled or postponed, gets none.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};

@@ -97,7 +97,8 @@ impl LetterMails {
         Ok(written.message(profile.email))
     }
 
-    /// A letter goes where the tickets of its events have gone: the box office may have corrected or entered the address of their order.
+    /// A letter goes where the tickets of its events have gone: the box office may have corrected or entered the
+    /// address of their order.
     fn recipient(&self, person: BuyerId, events: &[EventId], archives: &[Context]) -> Result<Option<Profile>, Problem> {
         let context = &self.context;
         let (known, orders) = read_people(&*context.backend, |people, _| {

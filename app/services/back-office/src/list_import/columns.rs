@@ -31,7 +31,8 @@ pub fn title(at: usize, column: &PreviewColumn) -> String {
     }
 }
 
-/// Whether a column has a few values, and a word such as `paid` in most rows. The other values are then statuses as well.
+/// Whether a column has a few values, and a word such as `paid` in most rows. The other values are then statuses as
+/// well.
 fn is_mostly_valid(rows: &[spreadsheets::Row<'_>], at: usize) -> bool {
     let values = few_groups(rows.iter().copied(), at).unwrap_or_default();
     let valid: Vec<&str> = values

@@ -1,8 +1,8 @@
 //! Doubts about rows, and the caller's answers to them.
 //!
-//! No doubt decides. Each becomes a status of its column in the preview, which the caller lists as valid or void. Until then, a
-//! blocking one is a fault, and any other is a question beside which the row is *doubtful*: later checks treat it as valid, but its
-//! ticket or guest is left out (ADR 0114).
+//! No doubt decides. Each becomes a status of its column in the preview, which the caller lists as valid or void. Until
+//! then, a blocking one is a fault, and any other is a question beside which the row is *doubtful*: later checks treat
+//! it as valid, but its ticket or guest is left out (ADR 0114).
 
 use std::collections::BTreeSet;
 

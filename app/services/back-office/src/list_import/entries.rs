@@ -99,7 +99,8 @@ impl Entries {
         )
     }
 
-    /// Asks once about all entries that the file repeats, or that the phase has already. They are faults until the caller accepts them.
+    /// Asks once about all entries that the file repeats, or that the phase has already. They are faults until the
+    /// caller accepts them.
     ///
     /// An entry of an earlier file stays in this one too, so that removing either file leaves the other one complete.
     pub fn ask_about_repeats(&self, known: &LoadedAccess, choices: &Choices, preview: &mut ListPreview) {
@@ -234,7 +235,8 @@ fn hashes(
     Ok(hashes)
 }
 
-/// The index of the column with the entries, that column, and the second one of member numbers. The preview gets all columns.
+/// The index of the column with the entries, that column, and the second one of member numbers. The preview gets all
+/// columns.
 fn choose_column(
     kind: EntryKind,
     layout: &Layout<'_>,

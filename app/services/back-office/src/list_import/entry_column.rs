@@ -82,7 +82,8 @@ pub fn layout<'a>(kind: EntryKind, sheet: &'a Sheet, choices: &Choices) -> Resul
     }
     let head: Vec<Row<'_>> = sheet.head().collect();
     let has_entry = |row: &Row<'_>| row.filled().any(|cell| is_like_entry(kind, cell));
-    // Codes without a digit can look like words. Only the first of them is then taken for a heading, if it is a known one.
+    // Codes without a digit can look like words. Only the first of them is then taken for a heading, if it is a known
+    // one.
     let is_mixed = head.iter().filter(|row| has_entry(row)).count() * 3 > head.len();
     let is_full = |row: &Row<'_>| head.last().is_some_and(|last| is_lone(*last)) || !is_lone(*row);
     let first = head.iter().position(|row| has_entry(row) && is_full(row));
@@ -114,7 +115,8 @@ fn without_footer(mut layout: Layout<'_>) -> Layout<'_> {
     layout
 }
 
-/// The only column with content, or the one that its heading or its cells set apart. `None` if the caller has to choose.
+/// The only column with content, or the one that its heading or its cells set apart. `None` if the caller has to
+/// choose.
 pub fn detect(kind: EntryKind, columns: &[Column]) -> Option<usize> {
     let is_open = |column: &Column| !column.is_chosen && !column.sample.is_empty();
     let rating = |column: &Column| {

@@ -1,6 +1,7 @@
 //! Statuses in an access list, so that a cancelled member in a club's export gets no access.
 //!
-//! They are detected and decided as in a ticket list. An unknown status is a question, and its rows are left out meanwhile.
+//! They are detected and decided as in a ticket list. An unknown status is a question, and its rows are left out
+//! meanwhile.
 
 use api_types::imports::{ColumnMeaning, FindingCode, ListPreview};
 

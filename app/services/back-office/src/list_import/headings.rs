@@ -147,7 +147,8 @@ fn ticket_type(terms: &Terms) -> Option<Rating> {
     is_type.then_some(1 + Rating::from(terms.has(Ticket)))
 }
 
-/// Whether a heading counts guests, which lists of replies use for companions only. `People` and `Total guests` count the whole party.
+/// Whether a heading counts guests, which lists of replies use for companions only. `People` and `Total guests` count
+/// the whole party.
 pub fn names_guests(heading: &str) -> bool {
     let (words, terms) = (charts::formats::words(heading), Terms::of(heading));
     let is_guests = |word: &String| is_listed("guests gaste invites invitados ospiti invitati gasten", word);

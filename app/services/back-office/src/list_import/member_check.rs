@@ -1,4 +1,5 @@
-//! The second column of a list of member numbers that can be guessed. Without it, a stranger would use up a member's number.
+//! The second column of a list of member numbers that can be guessed. Without it, a stranger would use up a member's
+//! number.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +17,8 @@ use super::layout::Layout;
 use super::terms::{Term, Terms};
 
 const POSTCODE_WORDS: &str = "postcode postal zip zipcode plz postleitzahl cap";
-/// Numbers that differ only in this many last characters before a shared ending are neighbours, also with a check digit.
+/// Numbers that differ only in this many last characters before a shared ending are neighbours, also with a check
+/// digit.
 const NEIGHBOUR_CHARS: usize = 3;
 /// In the order of preference. An address needs no typing, and the sign-in proves it.
 const CHECKS: [(MemberCheck, ColumnMeaning); 3] = [
@@ -31,8 +33,8 @@ pub struct CheckColumn {
     pub at: usize,
 }
 
-/// The column that the caller has chosen, or else one that a heading names, if the numbers in the column `numbers` need it. The preview
-/// gets its meaning.
+/// The column that the caller has chosen, or else one that a heading names, if the numbers in the column `numbers` need
+/// it. The preview gets its meaning.
 pub fn column(
     layout: &Layout<'_>,
     numbers: usize,

@@ -1,6 +1,8 @@
-//! Interpretation of uploaded ticket lists and guest lists (ADR 0114). It is pure: a file and corrections give rows and a preview.
+//! Interpretation of uploaded ticket lists and guest lists (ADR 0114). It is pure: a file and corrections give rows and
+//! a preview.
 //!
-//! A row is valid only if every column that decides validity has a value that is known, or chosen by the caller, to be valid.
+//! A row is valid only if every column that decides validity has a value that is known, or chosen by the caller, to be
+//! valid.
 //!
 //! | module | step |
 //! |---|---|

@@ -218,7 +218,8 @@ impl<'a> GuestPattern<'a> {
             || (has_number || self.has_capitals && entry.is_phrase()) && !may_be_party(&entry.name)
     }
 
-    /// Whether the line starts a group after an empty line with one word, or is a first line that differs from all others.
+    /// Whether the line starts a group after an empty line with one word, or is a first line that differs from all
+    /// others.
     fn is_set_apart(&self, at: usize) -> bool {
         let gap = |at: usize| Some(self.entries.get(at)?.row.line > self.entries[at - 1].row.line + 1);
         if at > 0 {

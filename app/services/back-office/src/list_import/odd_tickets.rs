@@ -1,4 +1,5 @@
-//! Lines of a ticket list that are unlike their neighbours: titles, totals and headers in any language, and shifted cells.
+//! Lines of a ticket list that are unlike their neighbours: titles, totals and headers in any language, and shifted
+//! cells.
 
 use api_types::imports::FindingCode;
 use spreadsheets::Row;

@@ -13,8 +13,8 @@ pub struct Outline<'a> {
 }
 
 impl<'a> Outline<'a> {
-    /// A list is an outline if it starts with a section, names another later, never names one in two adjacent rows, and most of its
-    /// rows have a seat without a section. Void rows count too, because they can start a section.
+    /// A list is an outline if it starts with a section, names another later, never names one in two adjacent rows, and
+    /// most of its rows have a seat without a section. Void rows count too, because they can start a section.
     pub fn of(columns: &Columns, all: &[Row<'a>]) -> Self {
         let [Some(section), Some(seat)] = [ColumnMeaning::Section, ColumnMeaning::Seat].map(|it| columns.position(it))
         else {

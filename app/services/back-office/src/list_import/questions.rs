@@ -1,6 +1,7 @@
 //! The order in which a list is searched for what its status columns do not say (ADR 0114).
 //!
-//! Each step looks at the rows that the earlier ones have left, so that no cancelled ticket and no other date raises a question.
+//! Each step looks at the rows that the earlier ones have left, so that no cancelled ticket and no other date raises a
+//! question.
 
 use api_types::imports::{FindingCode, PreviewStatus};
 use spreadsheets::{Row, Sheet};
@@ -71,7 +72,8 @@ pub fn ask(
     Ok(())
 }
 
-/// Such rows cannot be imported, so the only answer is that they are void. Their status is the empty cell of the key's column.
+/// Such rows cannot be imported, so the only answer is that they are void. Their status is the empty cell of the key's
+/// column.
 fn ask_about_keyless(inquiry: &mut Inquiry<'_>, columns: &Columns, key: usize, rows: &[Row<'_>]) {
     let is_void = |row: &Row<'_>| {
         let mut statuses = columns.iter().filter(|(_, it)| it.meaning.decides_validity());

@@ -95,7 +95,8 @@ impl<'a> Seats<'a> {
     }
 }
 
-/// Asks first about the subheadings or the column that tell repeated seats apart, and then about the rows that still share one.
+/// Asks first about the subheadings or the column that tell repeated seats apart, and then about the rows that still
+/// share one.
 pub fn ask_about_seats(
     inquiry: &mut Inquiry<'_>,
     columns: &Columns,

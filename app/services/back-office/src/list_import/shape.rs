@@ -30,7 +30,8 @@ pub fn is_full_name(text: &str) -> bool {
     text.starts_with(char::is_alphabetic) && !text.contains('@') && capitals.count() > 1
 }
 
-/// The values of a column, the empty one included, if they divide the rows into a few groups: up to 3 of 5 rows, or 20 of 200.
+/// The values of a column, the empty one included, if they divide the rows into a few groups: up to 3 of 5 rows, or 20
+/// of 200.
 pub fn few_groups<'a>(rows: impl Iterator<Item = Row<'a>>, column: usize) -> Option<BTreeSet<&'a str>> {
     let (mut values, mut count) = (BTreeSet::new(), 0);
     for row in rows {

@@ -89,7 +89,8 @@ fn of_lines(text: &str, divided: &Sheet) -> Sheet {
     sheet
 }
 
-/// The recipients of an email, if the text is one line such as `Ada <ada@example.org>; Ben <ben@example.org>`. Each counts as a line.
+/// The recipients of an email, if the text is one line such as `Ada <ada@example.org>; Ben <ben@example.org>`. Each
+/// counts as a line.
 fn of_recipients(text: &str) -> Option<Sheet> {
     let text = text.trim().trim_end_matches([';', ',']);
     let separator = if text.contains(';') { ';' } else { ',' };

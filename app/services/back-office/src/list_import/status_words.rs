@@ -1,4 +1,5 @@
-//! Vocabulary of statuses. Words that systems use in opposite senses (`open`, `closed`, `free`, `transferred`) are absent on purpose.
+//! Vocabulary of statuses. Words that systems use in opposite senses (`open`, `closed`, `free`, `transferred`) are
+//! absent on purpose.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;

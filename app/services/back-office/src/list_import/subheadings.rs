@@ -41,7 +41,8 @@ struct Candidate {
 }
 
 impl Subheadings {
-    /// `declined` are the lines of rows that the caller has called void because they are titles. All lines are in order.
+    /// `declined` are the lines of rows that the caller has called void because they are titles. All lines are in
+    /// order.
     pub fn find(sheet: &Sheet, layout: &Layout<'_>, columns: &Columns, declined: &[u64], keyless: &[Row<'_>]) -> Self {
         let (key, mut found) = (columns.key().unwrap_or(0), Self::default());
         let (mut event, mut void, mut group) = (None::<String>, None::<String>, None::<Candidate>);

@@ -1,4 +1,5 @@
-//! Vocabulary of column headings. Words are in lower case and without accents. Those for seats are shared with hall plans.
+//! Vocabulary of column headings. Words are in lower case and without accents. Those for seats are shared with hall
+//! plans.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -153,7 +154,8 @@ const WORDS: &[(Term, &str)] = &[
 pub const PRODUCT_WORDS: &str = "product produkt produit producto prodotto item artikel";
 /// Words for a part of the audience.
 pub const GROUP_WORDS: &str = "table tisch mesa tafel tavolo group gruppe groupe grupo groep gruppo bus";
-/// Subjects of columns that neither make a row void nor count guests. They only spare questions, so none has to be here.
+/// Subjects of columns that neither make a row void nor count guests. They only spare questions, so none has to be
+/// here.
 const DETAIL_WORDS: &str = "channel kanal canal canale kanaal method methode mode moyen forma modalita provider source seller agent \
     verkaufsstelle gate entrance eingang door puerta porte ingang varco gender geschlecht age alter birth meal menu diet dietary essen \
     allergies shirt wheelchair rollstuhl role rolle funktion fonction cargo position department abteilung outlet publication medium \

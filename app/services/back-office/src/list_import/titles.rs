@@ -83,7 +83,8 @@ pub fn is_ticket(row: Row<'_>, columns: &Columns) -> bool {
     }
 }
 
-/// Whether a line of a guest list is certainly not a guest: `Press:`, `== Press ==`, `Guest list`, `Declined` or a date.
+/// Whether a line of a guest list is certainly not a guest: `Press:`, `== Press ==`, `Guest list`, `Declined` or a
+/// date.
 pub fn is_guest_heading(cell: &str) -> bool {
     const RULES: [char; 6] = ['-', '=', '*', '#', '_', '—'];
     let text = tidy(cell);

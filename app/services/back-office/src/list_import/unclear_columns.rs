@@ -1,7 +1,7 @@
 //! Columns whose cells suggest another meaning than their heading gives them. The caller answers by choosing a meaning.
 //!
-//! The cells raise a question, and a known heading can only spare it. So a list in an unknown language gets more questions, and no
-//! more mistakes.
+//! The cells raise a question, and a known heading can only spare it. So a list in an unknown language gets more
+//! questions, and no more mistakes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -145,7 +145,8 @@ fn ask_about_products(inquiry: &mut Inquiry<'_>, columns: &Columns, records: &mu
     })
 }
 
-/// A note with a negation may be a cancellation. So may one that several tickets share, and any note of a guest, unless it is known.
+/// A note with a negation may be a cancellation. So may one that several tickets share, and any note of a guest, unless
+/// it is known.
 fn ask_about_notes(inquiry: &mut Inquiry<'_>, columns: &Columns, records: &mut [Record<'_>]) -> Result<(), Fault> {
     for (at, _) in columns.iter().filter(|(_, it)| it.has_notes()) {
         let groups = few_groups(valid_rows(records), at).filter(|_| inquiry.choices.kind == ListKind::Tickets);
@@ -264,7 +265,8 @@ impl Rows<'_> {
         codes.rating < CODE_CERTAIN && self.columns.iter().any(has_codes)
     }
 
-    /// As with `Barcode 2` beside `Barcode`: an unused column has the heading of the codes in its own, and other codes of their form.
+    /// As with `Barcode 2` beside `Barcode`: an unused column has the heading of the codes in its own, and other codes
+    /// of their form.
     fn has_further_codes(&self, at: usize, codes: &Column) -> bool {
         let heading = words(&codes.heading);
         self.columns.iter().any(|(other, it)| {

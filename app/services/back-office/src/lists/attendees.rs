@@ -157,7 +157,8 @@ impl Tickets<'_> {
         area.map_or(&[][..], |area| &area.days[..])
     }
 
-    /// The period whose scans count for a ticket of a section: that of the chosen day, if the ticket admits once on each of its days.
+    /// The period whose scans count for a ticket of a section: that of the chosen day, if the ticket admits once on
+    /// each of its days.
     fn period(&self, section: &str) -> Option<Period> {
         let chosen = self.filter.chosen.day.as_ref()?;
         let (_, period) = self.terms.periods().find(|(day, _)| day.name == *chosen)?;

@@ -1,4 +1,5 @@
-//! Orders, tickets and revenue by source, and by promo code. Every paid order is in one line of each list, so both add up to the sales.
+//! Orders, tickets and revenue by source, and by promo code. Every paid order is in one line of each list, so both add
+//! up to the sales.
 
 use std::collections::BTreeMap;
 

@@ -101,7 +101,8 @@ fn lock(export: &Mutex<Export>) -> MutexGuard<'_, Export> {
     export.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Runs a step of a list [`in_turn`]. Events are opened as they are reached, so only one archived event is held at a time.
+/// Runs a step of a list [`in_turn`]. Events are opened as they are reached, so only one archived event is held at a
+/// time.
 async fn step<T: Send + 'static>(
     context: &Context,
     export: &Arc<Mutex<Export>>,
@@ -189,7 +190,8 @@ fn check_length(context: &Context, records: &[Arc<EventRecord>]) -> Result<(), P
     }
 }
 
-/// Runs `step` when it is its turn among the long calculations of the node, so that a running sale does not wait for it.
+/// Runs `step` when it is its turn among the long calculations of the node, so that a running sale does not wait for
+/// it.
 pub(crate) async fn in_turn<W: Send + 'static, T: Send + 'static>(
     context: &Context,
     work: &Arc<Mutex<W>>,
@@ -241,7 +243,8 @@ impl Export {
     }
 }
 
-/// The title on each page of the list, and the name of its file. Both have the date of the event, or of its chosen `day`.
+/// The title on each page of the list, and the name of its file. Both have the date of the event, or of its chosen
+/// `day`.
 fn names(kind: Kind, records: &[Arc<EventRecord>], day: Option<&str>) -> (String, String) {
     let (name, details) = (kind.name(), &records[0].details);
     let day = details.days.iter().find(|it| Some(&*it.name) == day);

@@ -1,4 +1,5 @@
-//! The journal for the accountant: every receipt and every correction in the order of their time, with a line for each rate of tax.
+//! The journal for the accountant: every receipt and every correction in the order of their time, with a line for each
+//! rate of tax.
 
 use std::collections::BTreeMap;
 

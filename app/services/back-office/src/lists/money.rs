@@ -1,8 +1,8 @@
 //! Distribution of an order's postings over its seats.
 //!
-//! The order list and the sales list add up these entries, and the entries of an order add up to its income. An entry has the time of
-//! its posting, so past days do not change. Tickets that change without a posting take the time of their document. Free tickets have
-//! neither, and keep the time of their sale.
+//! The order list and the sales list add up these entries, and the entries of an order add up to its income. An entry
+//! has the time of its posting, so past days do not change. Tickets that change without a posting take the time of
+//! their document. Free tickets have neither, and keep the time of their sale.
 
 use ledger::invoices::Invoice;
 use ledger::journal::{Posting, PostingKind};
@@ -199,7 +199,8 @@ impl Distribution {
         self.entries
     }
 
-    /// Takes up to `amount` from the wanted postings that have its sign. Returns what they had, and the time of the first one.
+    /// Takes up to `amount` from the wanted postings that have its sign. Returns what they had, and the time of the
+    /// first one.
     fn take(&mut self, amount: i64, is_wanted: impl Fn(&Posting) -> bool) -> (i64, Option<Timestamp>) {
         let (mut taken, mut first) = (0, None);
         for (posting, left) in &mut self.postings {

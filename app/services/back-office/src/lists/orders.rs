@@ -41,7 +41,8 @@ impl Amounts {
         self.full_price - self.price
     }
 
-    /// `price` is that of the present seats, so the difference to the price of earlier seats does not count as a refund.
+    /// `price` is that of the present seats, so the difference to the price of earlier seats does not count as a
+    /// refund.
     fn refunded(self) -> i64 {
         self.price - self.charged_back - self.failed - self.kept
     }
@@ -190,7 +191,8 @@ impl Orders<'_> {
     }
 }
 
-/// The methods of the payments among these postings of an order, as in `online + cash`, or `online (NAME)` at a named account.
+/// The methods of the payments among these postings of an order, as in `online + cash`, or `online (NAME)` at a named
+/// account.
 pub fn payment_methods(t: &ColumnTexts, paid: &PaidOrder, postings: &[Posting]) -> String {
     let named = paid.payment_account.as_ref();
     let named = named.map(|name| format!("{} ({name})", t.online));

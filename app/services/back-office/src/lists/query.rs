@@ -173,7 +173,8 @@ impl Chosen {
             && self.has_day_of(places.record(), section)
     }
 
-    /// A ticket without days admits on every day. An extra without days says nothing about the day on which its holder comes.
+    /// A ticket without days admits on every day. An extra without days says nothing about the day on which its holder
+    /// comes.
     fn has_day_of(&self, record: &EventRecord, section: SectionNo) -> bool {
         let Some((day, area)) = self.day.as_ref().zip(record.details.area_of(section)) else {
             return true;

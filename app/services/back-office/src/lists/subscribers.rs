@@ -1,7 +1,7 @@
 //! Export of the people who have agreed to the news of a house.
 //!
-//! The store sorts consents by house, so no other house's people are read. Each page takes the store's lock once, and is decrypted and
-//! written outside of it.
+//! The store sorts consents by house, so no other house's people are read. Each page takes the store's lock once, and
+//! is decrypted and written outside of it.
 
 use std::sync::{Arc, Mutex};
 

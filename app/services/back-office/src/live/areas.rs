@@ -1,4 +1,5 @@
-//! Figures of areas, their tiers and the days of an event. Areas share places, so their counts do not add up (ADR 0137).
+//! Figures of areas, their tiers and the days of an event. Areas share places, so their counts do not add up (ADR
+//! 0137).
 
 use api_types::events::CountsView;
 use api_types::gauge::Gauge;
@@ -89,7 +90,8 @@ impl Areas<'_> {
         (tier.quantity).is_some_and(|quantity| counts.sold + counts.held >= u64::from(quantity))
     }
 
-    /// When the last of the days with a capacity, and all other sections, will be sold out. A pass uses a place on each of its days.
+    /// When the last of the days with a capacity, and all other sections, will be sold out. A pass uses a place on each
+    /// of its days.
     pub(super) fn sold_out(&self, sold: &[(Timestamp, SectionNo, Sold)]) -> Option<Span> {
         let (plan, details, now) = (&self.record.plan, &self.record.details, self.now);
         let days = details.days.iter().filter(|day| day.capacity.is_some());

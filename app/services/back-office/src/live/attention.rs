@@ -34,7 +34,8 @@ pub struct PausedRefunds {
 pub struct Attention {
     now: Timestamp,
     found: Vec<AttentionView>,
-    /// Unsent mails about box office orders. They count only if the customer has given an address, which the shards do not store.
+    /// Unsent mails about box office orders. They count only if the customer has given an address, which the shards do
+    /// not store.
     office_mails: Vec<(AttentionKind, BuyerId, OrderId)>,
     pub refunds: PausedRefunds,
 }

@@ -21,11 +21,13 @@ const TOUR_LIFETIME_MS: u64 = 1_000;
 
 const EVENTS_MAX: usize = 256;
 
-/// What depends on the caller's rights: whether the answer has amounts, whether it covers all nights, and its `tour_id`.
+/// What depends on the caller's rights: whether the answer has amounts, whether it covers all nights, and its
+/// `tour_id`.
 type Visible = (bool, bool, String);
 
 pub struct LiveSales {
-    /// By event and by the sum of its and its phases' versions, so that a page shows a new rate or state right after saving it.
+    /// By event and by the sum of its and its phases' versions, so that a page shows a new rate or state right after
+    /// saving it.
     answers: SharedResults<(EventId, u64, Visible), Bytes>,
     /// By tour, by the nights that the caller may see, and by the sum of the versions of all members.
     tours: SharedResults<(EventId, Vec<EventId>, u64, Visible), Bytes>,
@@ -69,7 +71,8 @@ impl LiveSales {
         self.answers.get(key, now, &calculations, None, calculate).await
     }
 
-    /// The [`LiveTour`](api_types::tour_live::LiveTour) of an event as JSON, calculated once for all callers with the same nights.
+    /// The [`LiveTour`](api_types::tour_live::LiveTour) of an event as JSON, calculated once for all callers with the
+    /// same nights.
     pub async fn tour_json(&self, context: &Context, caller: &Caller, event_id: &str) -> Result<Bytes, Problem> {
         let record = context.event_to_change(parse_event_id(event_id)?).await?;
         let rights = context.rights(caller);

@@ -15,8 +15,8 @@ use super::days::{MINUTE_MS, MINUTES};
 
 const HOUR_MS: u64 = 60 * MINUTE_MS;
 
-/// `sold` has the valid tickets and extras by minute. `positions` has the category of each section with tickets; the first
-/// `seated` categories are no areas.
+/// `sold` has the valid tickets and extras by minute. `positions` has the category of each section with tickets; the
+/// first `seated` categories are no areas.
 pub(super) fn figures(
     areas: &Areas<'_>,
     sold: &[&[(Timestamp, SectionNo, Sold)]],

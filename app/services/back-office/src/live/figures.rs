@@ -187,8 +187,8 @@ pub(crate) fn span_view(span: Span) -> SpanView {
     }
 }
 
-/// The categories of the sections that are no tiers, by zone, and the position of each section's. A standing section is a category of its
-/// own, because sections with the same price can be different days.
+/// The categories of the sections that are no tiers, by zone, and the position of each section's. A standing section is
+/// a category of its own, because sections with the same price can be different days.
 fn categories(places: &Places<'_>, by_section: &[CountsView]) -> (Vec<CategoryView>, BTreeMap<SectionNo, usize>) {
     let record = places.record();
     let mut members = BTreeMap::<_, Vec<SectionNo>>::new();

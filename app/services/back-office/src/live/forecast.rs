@@ -31,8 +31,8 @@ pub struct Span {
     pub to: Timestamp,
 }
 
-/// When `left` tickets will be sold. `by_minute` ends with the present minute, which is not over. `None` if it cannot be said
-/// yet.
+/// When `left` tickets will be sold. `by_minute` ends with the present minute, which is not over. `None` if it cannot
+/// be said yet.
 pub fn sold_out(left: u64, by_minute: &[u32], now: Timestamp) -> Option<Span> {
     let (_, over) = by_minute.split_last()?;
     let first = over.iter().position(|tickets| *tickets > 0)?;

@@ -15,7 +15,8 @@ use sale::events::tour::Members;
 
 use super::trouble::{Observed, before};
 
-/// A sale is selling out when less than one in this number of its seats is available. The last seats are single, or have a poor view.
+/// A sale is selling out when less than one in this number of its seats is available. The last seats are single, or
+/// have a poor view.
 const LAST_SEATS_SHARE: u64 = 20;
 
 /// Fewer sign-in codes can wait because of their own addresses.
@@ -183,9 +184,9 @@ fn provider(context: &Context, house: u128) -> Option<String> {
     })
 }
 
-/// The longest of three times: that of one email, the estimate for a new code, and the age of the queue's head, which grows also while
-/// the mail server does not answer. Also returns the number of queued codes. Those that are postponed because
-/// of their recipient are left out. `None` without a mail server.
+/// The longest of three times: that of one email, the estimate for a new code, and the age of the queue's head, which
+/// grows also while the mail server does not answer. Also returns the number of queued codes. Those that are postponed
+/// because of their recipient are left out. `None` without a mail server.
 fn code_wait_s(context: &Context, now: Timestamp) -> Option<(u64, usize)> {
     context.config.mail_limits?;
     let postponed = context.incidents.postponed_codes(now) as usize;

@@ -1,4 +1,5 @@
-//! Resale listings in an organizer's figures. Buyers see the seat of a listed ticket as available, but the ticket is still sold.
+//! Resale listings in an organizer's figures. Buyers see the seat of a listed ticket as available, but the ticket is
+//! still sold.
 
 use api_types::events::CountsView;
 use api_types::problem::Problem;

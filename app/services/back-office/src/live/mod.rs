@@ -1,7 +1,7 @@
 //! The live dashboard of a running sale.
 //!
-//! The figures are calculated once for all who watch, a few times a second, on threads that do not sell. Seats and money are
-//! counted by the ledgers as they change, so no seats or orders are scanned.
+//! The figures are calculated once for all who watch, a few times a second, on threads that do not sell. Seats and
+//! money are counted by the ledgers as they change, so no seats or orders are scanned.
 //!
 //! | module | contents |
 //! |---|---|

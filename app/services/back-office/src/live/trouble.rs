@@ -21,7 +21,8 @@ pub struct Observed {
     pub is_paused: bool,
     /// The beginning of the latest pause, which may have ended.
     pub paused_at: Option<Timestamp>,
-    /// Whether admitted people are expected to buy at once. They are not if only the last seats are left, or if they have won a ballot.
+    /// Whether admitted people are expected to buy at once. They are not if only the last seats are left, or if they
+    /// have won a ballot.
     pub expects_purchases: bool,
     /// The wait of the sign-in codes that are queued; 0 if there are hardly any.
     pub code_wait_s: u64,

@@ -47,8 +47,8 @@ pub(super) fn method_name(way: Option<OfficeWay>) -> &'static str {
     way.map_or("online", OfficeWay::name)
 }
 
-/// Commits a command, and answers with what it has posted. A colleague may have changed the order a moment before, so a preview would
-/// not do: the clerk pays out what the answer states.
+/// Commits a command, and answers with what it has posted. A colleague may have changed the order a moment before, so a
+/// preview would not do: the clerk pays out what the answer states.
 pub(crate) async fn book(
     context: &Context,
     record: &EventRecord,
@@ -94,7 +94,8 @@ pub(crate) fn part(record: &EventRecord, method: &'static str, amount: Money, st
     }
 }
 
-/// The amounts that these postings send to the provider, pay from tills, and grant as credit. The parts of tills get `till_state`.
+/// The amounts that these postings send to the provider, pay from tills, and grant as credit. The parts of tills get
+/// `till_state`.
 pub(crate) fn parts(record: &EventRecord, posted: &Totals, till_state: &'static str) -> Vec<RefundPart> {
     let pending = -posted.balance(Account::PendingRefunds);
     let tills = OfficeWay::ALL.map(|way| {

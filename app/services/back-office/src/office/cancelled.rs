@@ -1,8 +1,10 @@
-//! Reservations of the box office that the cancellation of their event ends: an email to each customer, and a list for the box office.
+//! Reservations of the box office that the cancellation of their event ends: an email to each customer, and a list for
+//! the box office.
 //!
-//! The ledger forgets an unpaid order, so both are written before it is closed. The list is kept in the people's store, as one note per
-//! order under an id that follows from the event. It has no names: these are read from the customers' own data, which can be erased. A
-//! leader that stops between the email and the note makes its successor send the email again.
+//! The ledger forgets an unpaid order, so both are written before it is closed. The list is kept in the people's store,
+//! as one note per order under an id that follows from the event. It has no names: these are read from the customers'
+//! own data, which can be erased. A leader that stops between the email and the note makes its successor send the email
+//! again.
 
 use api_types::office::EndedReservation;
 use api_types::problem::Problem;
@@ -40,8 +42,8 @@ fn list_of(event: EventId) -> BuyerId {
     BuyerId(id_of_key("usher ended reservations 1", event.0, ""))
 }
 
-/// Tells the customer of a reservation that its event is cancelled, and lists it for the box office. Does nothing for other orders,
-/// and for a reservation that is listed already.
+/// Tells the customer of a reservation that its event is cancelled, and lists it for the box office. Does nothing for
+/// other orders, and for a reservation that is listed already.
 ///
 /// # Errors
 /// The people's store is not available, or its outbox is full. The order must stay open until a later call succeeds.

@@ -1,8 +1,9 @@
 //! The tickets of an order whose email address a clerk corrects.
 //!
-//! Nothing has verified an address that a clerk typed, so its owner may be a stranger, who must keep no valid code. If the address made
-//! them the order's buyer, the tickets move to the owner of the new address. Otherwise they get new codes. Tickets that were used or
-//! transferred stay as they are, and so does the order with its money. `sale::orders::find` decides who has access to it.
+//! Nothing has verified an address that a clerk typed, so its owner may be a stranger, who must keep no valid code. If
+//! the address made them the order's buyer, the tickets move to the owner of the new address. Otherwise they get new
+//! codes. Tickets that were used or transferred stay as they are, and so does the order with its money.
+//! `sale::orders::find` decides who has access to it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -27,8 +28,8 @@ use sale::orders::reservation::is_by_clerk;
 
 use super::new_codes::{commit, renew};
 
-/// Takes the tickets away from the order's present address, before it is replaced by `next`, or by the buyer's own. Returns whether
-/// codes have changed. The people's store has to have caught up.
+/// Takes the tickets away from the order's present address, before it is replaced by `next`, or by the buyer's own.
+/// Returns whether codes have changed. The people's store has to have caught up.
 pub(super) async fn move_tickets(
     context: &Context,
     record: &EventRecord,

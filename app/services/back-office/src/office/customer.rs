@@ -48,13 +48,15 @@ impl Customer {
         self.account.as_ref().map(|(person, _)| *person)
     }
 
-    /// The buyer of the order that a request with this key opens. A customer without an email address gets a buyer id of their own.
+    /// The buyer of the order that a request with this key opens. A customer without an email address gets a buyer id
+    /// of their own.
     pub fn buyer(&self, event: EventId, key: &str) -> BuyerId {
         let walk_in = || BuyerId(id_of_key("usher walk-in 1", event.0, key));
         self.person().unwrap_or_else(walk_in)
     }
 
-    /// The encrypted profile to store with the order ([`people::PeopleCommand::SetCustomer`]) before the person gets its seats.
+    /// The encrypted profile to store with the order ([`people::PeopleCommand::SetCustomer`]) before the person gets
+    /// its seats.
     ///
     /// `None` without an address.
     pub fn sealed_profile(&self, context: &Context) -> Option<Bytes> {

@@ -41,7 +41,8 @@ pub(crate) async fn reschedule(context: &Context, event: EventId) -> Result<(), 
     Ok(())
 }
 
-/// Follows the buyer's email at the scheduled time: emails the other holders, or schedules it again if the event was postponed.
+/// Follows the buyer's email at the scheduled time: emails the other holders, or schedules it again if the event was
+/// postponed.
 pub(super) async fn finish(context: &Context, id: OrderId) -> Result<(), Problem> {
     let Some(order) = paid(context, id)? else {
         return Ok(());

@@ -39,9 +39,10 @@ const PEOPLE_AT_ONCE: usize = 1_000;
 const EVENTS_OF_SEAT_MAX: usize = 100;
 
 /// Searches the orders of the caller's events: by parts of the name or email address of the buyer, or of the recipient
-/// of a transferred ticket; by the order's number, payment reference or id; by a seat, as in `F 12` or `Stalls 3 12`; or by a ticket's
-/// code, typed or scanned. Expired reservations are found by person, number and id. Archived events are not searched by seats and
-/// typed codes. A role that reads orders and does not find customers finds them by number, without their buyers.
+/// of a transferred ticket; by the order's number, payment reference or id; by a seat, as in `F 12` or `Stalls 3 12`;
+/// or by a ticket's code, typed or scanned. Expired reservations are found by person, number and id. Archived events
+/// are not searched by seats and typed codes. A role that reads orders and does not find customers finds them by
+/// number, without their buyers.
 pub async fn find(
     context: &Context,
     index: &Arc<PeopleIndex>,

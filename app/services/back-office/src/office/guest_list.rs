@@ -1,9 +1,10 @@
 //! Guest lists: complimentary tickets, reserved and issued order by order as at the counter.
 //!
-//! A guest with an email address gets an order of their own. Consecutive guests without one share an order, which is printed.
+//! A guest with an email address gets an order of their own. Consecutive guests without one share an order, which is
+//! printed.
 //!
-//! The key of each order is derived from the caller, the list's key and the order's part of the list. A repeated request
-//! therefore finds the orders of the first one, and finishes those that are only reserved.
+//! The key of each order is derived from the caller, the list's key and the order's part of the list. A repeated
+//! request therefore finds the orders of the first one, and finishes those that are only reserved.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -230,8 +231,8 @@ impl GuestList<'_> {
         Ok(order_view(&Places::of(context, self.record)?, &paid, false))
     }
 
-    /// A `batch_key` allows an edited list, so each order's position is bound to its guests. Other guests at that position are
-    /// refused: some of them may have tickets already.
+    /// A `batch_key` allows an edited list, so each order's position is bound to its guests. Other guests at that
+    /// position are refused: some of them may have tickets already.
     async fn reserve(&self, group: Range<usize>) -> Result<OrderView, Problem> {
         let (context, caller) = (self.context, self.caller);
         let (key, request) = (self.order_key(&group), self.reservation(group.clone())?);
@@ -305,7 +306,8 @@ impl GuestList<'_> {
         Ok(request)
     }
 
-    /// The first standing section with room, or else the first one, which the ledger refuses. `None` if seats are searched instead.
+    /// The first standing section with room, or else the first one, which the ledger refuses. `None` if seats are
+    /// searched instead.
     fn standing_section(&self, count: u8) -> Result<Option<SectionNo>, Problem> {
         let Sections { seated, standing } = &self.sections;
         if !seated.is_empty() || standing.is_empty() {

@@ -15,7 +15,8 @@ use sale::orders::every::every_order;
 /// People say them with the numbers, in the languages of the pages.
 const FILLERS: [&str; 5] = ["row", "seat", "reihe", "platz", "sitz"];
 
-/// The last 24 bits of an order's id, also from its payment reference. Lists write them with a sign, so that spreadsheets do not take them for an amount.
+/// The last 24 bits of an order's id, also from its payment reference. Lists write them with a sign, so that
+/// spreadsheets do not take them for an amount.
 pub(super) fn order_number(text: &str) -> Option<u128> {
     if let Some(reference) = bank::Reference::parse(text) {
         return sale::bank_transfer::order_number(&reference);

@@ -94,7 +94,8 @@ pub async fn remove_note(
     Ok(())
 }
 
-/// Sends the mails about an order to another address than that of the buyer's account, for example after a typing error.
+/// Sends the mails about an order to another address than that of the buyer's account, for example after a typing
+/// error.
 pub async fn set_mail_to(
     context: &Context,
     caller: Caller,

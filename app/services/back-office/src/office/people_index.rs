@@ -1,8 +1,8 @@
 //! In-memory index of decrypted names and email addresses, for the order search.
 //!
-//! Nothing of it is stored. A search brings it up to date first, at most every two seconds. With 100,000 people and more that takes too
-//! long for search-as-you-type, and happens after the answer. The words of all people are one text, which is searched as a whole.
-//! The index is dropped after a period without searches.
+//! Nothing of it is stored. A search brings it up to date first, at most every two seconds. With 100,000 people and
+//! more that takes too long for search-as-you-type, and happens after the answer. The words of all people are one text,
+//! which is searched as a whole. The index is dropped after a period without searches.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -23,7 +23,8 @@ const QUICK: Duration = Duration::from_millis(30);
 /// Between two updates of the index, at least so many times as long as one takes.
 const PAUSES: u32 = 50;
 
-/// Maximum number of people that a search finds. A query that matches more, such as a common domain, has to be refined anyway.
+/// Maximum number of people that a search finds. A query that matches more, such as a common domain, has to be refined
+/// anyway.
 const FOUND_MAX: usize = 20_000;
 
 const FORGOTTEN_AFTER: Duration = Duration::from_secs(10 * 60);

@@ -69,8 +69,8 @@ impl FoundPeople<'_> {
         is_possible.then(|| self.matches.get(&buyer).copied())?
     }
 
-    /// Whether a person fits by the name, the addresses and the names on tickets of this order. Without this check, a house could probe
-    /// for what other houses know about its customers.
+    /// Whether a person fits by the name, the addresses and the names on tickets of this order. Without this check, a
+    /// house could probe for what other houses know about its customers.
     pub fn fits_order(&self, person: BuyerId, order: OrderId) -> bool {
         if !self.contains(person) {
             return false;
@@ -123,7 +123,8 @@ pub(super) fn find_people<'a>(
     }
 }
 
-/// Brings a large index up to date, after an answer from the old one. It is no calculation, so that searches do not wait for it.
+/// Brings a large index up to date, after an answer from the old one. It is no calculation, so that searches do not
+/// wait for it.
 pub(super) async fn update_index(context: Context, index: Arc<PeopleIndex>) {
     let update = move || index.update_unless_running(&Store::new(&context));
     if blocking::run(update).await.is_none() {

@@ -16,8 +16,8 @@ use people::{PeopleCommand, PrintedTicket};
 use sale::orders::held_tickets::find_to_hand_out;
 use sale::orders::{FoundOrder, answers_kept_until};
 
-/// Prepares tickets with codes that change for people without a phone: from now on `tickets.pdf` has codes for them that
-/// stay as they are, and nothing else admits.
+/// Prepares tickets with codes that change for people without a phone: from now on `tickets.pdf` has codes for them
+/// that stay as they are, and nothing else admits.
 pub async fn create(
     context: &Context,
     caller: Caller,

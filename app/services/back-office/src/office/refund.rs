@@ -1,5 +1,5 @@
-//! Refunds by the organizer: of an order, of single tickets, of an amount, or of credit. The log entry that starts the refund of
-//! tickets also releases their seats. If a refund has failed, the same request tries it again at once.
+//! Refunds by the organizer: of an order, of single tickets, of an amount, or of credit. The log entry that starts the
+//! refund of tickets also releases their seats. If a refund has failed, the same request tries it again at once.
 
 use api_types::orders::{CreditAction, RefundAnswer, RefundQuery, RefundRequest};
 use api_types::problem::{Code, Problem};
@@ -19,8 +19,8 @@ use sale::outflows::{self, Outflow};
 
 use super::booking::{amount_in, book, part, parts, request_id};
 
-/// Starts a refund, or with `check` shows what it would do. Repeating the refund of tickets starts no second one; that of an amount or
-/// of credit requires a key for this.
+/// Starts a refund, or with `check` shows what it would do. Repeating the refund of tickets starts no second one; that
+/// of an amount or of credit requires a key for this.
 pub async fn refund(
     context: &Context,
     caller: Caller,
@@ -122,7 +122,8 @@ async fn by_clerk(
         RefundScope::Credit { amount } => ("order.refund", format!("{id} credit {amount}")),
         RefundScope::WithdrawCredit { amount } => ("order.withdraw_credit", format!("{id} credit {amount}")),
     };
-    // The audit log belongs to another Raft group than the order. The entry is written first, so that no refund starts without one.
+    // The audit log belongs to another Raft group than the order. The entry is written first, so that no refund starts
+    // without one.
     let voids_tickets = matches!(refund.scope, RefundScope::Tickets { .. }) && !is_refunded(found);
     if moves_money || voids_tickets {
         let entry = audit.entry(context, action, about);

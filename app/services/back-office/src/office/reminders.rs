@@ -1,7 +1,8 @@
 //! Reminder emails on the day before a reservation expires. The same queue has the emails with delayed
 //! tickets ([`sale::tickets::delivery`]).
 //!
-//! The email is rendered when it is due, from the order's state at that time. So a paid or cancelled reservation gets no reminder.
+//! The email is rendered when it is due, from the order's state at that time. So a paid or cancelled reservation gets
+//! no reminder.
 
 use std::time::Duration;
 

@@ -1,7 +1,7 @@
 //! Splitting an order: some of its seats go to another person.
 //!
-//! Reserved seats become an order of their own, which is paid separately. Paid tickets get another holder, and their money stays with
-//! the order.
+//! Reserved seats become an order of their own, which is paid separately. Paid tickets get another holder, and their
+//! money stays with the order.
 //!
 //! Dividing a payment would put one charge into two orders, and both refunds would still go to the first card. A
 //! request names the number of seats that the clerk has seen, so two clerks cannot split by outdated positions. Names

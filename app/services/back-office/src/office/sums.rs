@@ -140,8 +140,8 @@ fn without_files(
     Ok((!watch.has_moved(context)?).then_some((sums, rest)))
 }
 
-/// Takings and payouts of the tills in a period, for the events that are selected by their id and house. Each event counts
-/// exactly once, also while it is archived or restored. The sums of all time open no file.
+/// Takings and payouts of the tills in a period, for the events that are selected by their id and house. Each event
+/// counts exactly once, also while it is archived or restored. The sums of all time open no file.
 pub async fn sums(
     context: &Context,
     period: Range<Timestamp>,

@@ -125,7 +125,8 @@ impl BallotEmail<'_> {
     }
 }
 
-/// The paragraphs on how a lost draw was decided, and on the draw's inputs. A restore can lose every other copy of these.
+/// The paragraphs on how a lost draw was decided, and on the draw's inputs. A restore can lose every other copy of
+/// these.
 pub(super) fn about_draw(roster: Option<ClosedRoster>, lost_draw: Option<LostDraw>, language: Language) -> Vec<Block> {
     let t = BallotMailTexts::of(language);
     let decision = match lost_draw {

@@ -1,4 +1,5 @@
-//! The emails with the results of the ballots in one shard. The waiting room records which are finished, so a new leader continues.
+//! The emails with the results of the ballots in one shard. The waiting room records which are finished, so a new
+//! leader continues.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -29,7 +30,8 @@ pub struct BallotResult {
     /// From 0.
     position: u32,
     has_won: bool,
-    /// The round of a draw that has replaced a lost one. Its emails must not be taken for repetitions of the earlier ones.
+    /// The round of a draw that has replaced a lost one. Its emails must not be taken for repetitions of the earlier
+    /// ones.
     new_round: Option<u64>,
 }
 

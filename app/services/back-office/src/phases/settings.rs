@@ -91,8 +91,8 @@ pub(super) fn changed(
     Ok(record)
 }
 
-/// Whether the general sale goes on waiting for a phase that is closed now. A phase without an end has nothing to wait for, so it holds
-/// back only a sale that would start at once.
+/// Whether the general sale goes on waiting for a phase that is closed now. A phase without an end has nothing to wait
+/// for, so it holds back only a sale that would start at once.
 fn is_end_awaited(context: &Context, members: &Members, phase: &EventRecord) -> bool {
     let now = context.backend.now();
     let has_end = phase.plan.rules.phase().is_some_and(|it| it.ends_at < NEVER);
@@ -155,7 +155,8 @@ fn change_access(change: &PhaseChange, access: &mut Option<PhaseAccess>) -> Resu
     Ok(())
 }
 
-/// Times that have passed can be changed only while a ballot `is_undecided`, so that people whose registration was lost can repeat it.
+/// Times that have passed can be changed only while a ballot `is_undecided`, so that people whose registration was lost
+/// can repeat it.
 fn change_times(
     change: &PhaseChange,
     opens_at: &mut Timestamp,

@@ -1,7 +1,7 @@
 //! Postponement of an event, with a preview of each time that moves.
 //!
-//! Phases and reservations are saved before the event. A request that fails in between has therefore announced nothing, and its
-//! repetition still finds the distance by which the other times move.
+//! Phases and reservations are saved before the event. A request that fails in between has therefore announced nothing,
+//! and its repetition still finds the distance by which the other times move.
 //!
 //! One command for all would be a transaction across groups. Times are not stored relative to the start, because a tier
 //! that has ended would open again. The request repeats the results of its preview: the event's version covers neither
@@ -47,7 +47,8 @@ const DELAY_MS_MAX: u64 = 5 * 366 * 24 * 3_600_000;
 /// Moves an event and its times to another start. With `check`, it only answers with the preview.
 ///
 /// # Errors
-/// `VERSION_CONFLICT` if a time differs from `expected`. After an unknown outcome, the same request completes the postponement.
+/// `VERSION_CONFLICT` if a time differs from `expected`. After an unknown outcome, the same request completes the
+/// postponement.
 pub async fn postpone(
     context: &Context,
     caller: Caller,
@@ -166,7 +167,8 @@ fn command(
     }
     check_movable(record, context.backend.now())?;
     if !reason.is_empty() {
-        // A reason is free text for all holders. Postponements have no counter, but each one adds a version of the invoiced details.
+        // A reason is free text for all holders. Postponements have no counter, but each one adds a version of the
+        // invoiced details.
         let changes = record.details.invoiced_before.len();
         check_limit(context, &[record.plan.event], changes).map_err(|it| it.at("reason"))?;
     }

@@ -20,7 +20,8 @@ use crate::lists::source;
 pub(super) struct Unpaid {
     /// Deadlines of the orders that wait for a bank transfer.
     pub bank_transfers: Vec<Timestamp>,
-    /// Box office reservations, the latest deadline first. The earliest one is extended last, and so shows that all are done.
+    /// Box office reservations, the latest deadline first. The earliest one is extended last, and so shows that all are
+    /// done.
     pub reservations: Vec<Order>,
 }
 

@@ -1,7 +1,7 @@
 //! The part of a change that `align_prices` adds for another date.
 //!
-//! The date's tiers get new prices, and further tiers can follow its last one. No tier is removed, reopened or refilled, and none loses
-//! a ticket type. Capacities belong to a date's venue, so no area is ever added.
+//! The date's tiers get new prices, and further tiers can follow its last one. No tier is removed, reopened or
+//! refilled, and none loses a ticket type. Capacities belong to a date's venue, so no area is ever added.
 
 use api_types::events::{Amount, Area, ChangeRequest, PriceTier, TicketTypeChange};
 use api_types::problem::Problem;
@@ -16,7 +16,8 @@ use crate::events::copy::only_for;
 /// `request` with the prices of `origin` in the areas of `date`. New ends of tiers still have the times of `origin`.
 ///
 /// # Errors
-/// `date` lacks a ticket that `origin` sells, or has other tiers. A missing extra and the closed areas of `origin` are left out.
+/// `date` lacks a ticket that `origin` sells, or has other tiers. A missing extra and the closed areas of `origin` are
+/// left out.
 pub(super) fn aligned(
     context: &Context,
     request: &ChangeRequest,

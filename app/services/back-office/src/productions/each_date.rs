@@ -22,8 +22,9 @@ pub(super) async fn origin(context: &Context, event_id: &str) -> Result<Arc<Even
     context.event_to_change(event).await
 }
 
-/// Runs `change` for the other dates that are neither over nor cancelled. The results include `origin`, which is done already. They
-/// leave out unlisted dates whose figures the caller may not see, because the id of such an event is its secret.
+/// Runs `change` for the other dates that are neither over nor cancelled. The results include `origin`, which is done
+/// already. They leave out unlisted dates whose figures the caller may not see, because the id of such an event is its
+/// secret.
 pub(super) async fn change_others<T, F: Future<Output = Result<T, Problem>>>(
     context: &Context,
     caller: &Caller,

@@ -136,7 +136,8 @@ fn set_own_times(area: &mut Area, origin: &EventRecord, date: &EventRecord) {
     }
 }
 
-/// A date that keeps its own name, description or refund policy would report the translations of the others as outdated.
+/// A date that keeps its own name, description or refund policy would report the translations of the others as
+/// outdated.
 fn drop_foreign_translations(about: &mut About, has_name: bool, origin: &EventRecord, date: &EventRecord) {
     let mut translations = to_map(Translations::texts(&about.translations));
     let (theirs, own) = (&origin.details, &date.details);

@@ -1,7 +1,8 @@
 //! The time in which a sale sells out, for buyers who act as [`api_types::crowd`] assumes.
 //!
-//! People get their turn at the lowest of the rates, and the last buyer then needs the time to choose and to pay. The waiting room's
-//! limit of two people per available seat adds nothing: it begins only after enough buyers for the remaining seats have been admitted.
+//! People get their turn at the lowest of the rates, and the last buyer then needs the time to choose and to pay. The
+//! waiting room's limit of two people per available seat adds nothing: it begins only after enough buyers for the
+//! remaining seats have been admitted.
 
 use api_types::crowd::{BUYING_PERCENT, CHOOSING_S, PAYING_S};
 use api_types::readiness::SaleLimit;

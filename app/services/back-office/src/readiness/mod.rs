@@ -31,7 +31,8 @@ use crate::phases::tour::Tour;
 use crate::shop_problems::parse_language;
 use crate::texts::ReadyCheckTexts;
 
-/// Everyone who runs the sale gets the two rates, the house's admins the checks of this sale, and the shop's admins all checks.
+/// Everyone who runs the sale gets the two rates, the house's admins the checks of this sale, and the shop's admins all
+/// checks.
 pub async fn show(
     context: &Context,
     caller: Caller,

@@ -1,8 +1,9 @@
-//! All keys, in parts of limited size: first the live events, then the orders and the imported tickets of each shard, and last
-//! the events that were ever archived.
+//! All keys, in parts of limited size: first the live events, then the orders and the imported tickets of each shard,
+//! and last the events that were ever archived.
 //!
-//! The state changes during a copy. Its cursor is taken before it, so the facts after the cursor correct every row that has changed.
-//! Archiving and restoring have no facts. An event that is not in the last group when it is reached was live during all earlier parts.
+//! The state changes during a copy. Its cursor is taken before it, so the facts after the cursor correct every row that
+//! has changed. Archiving and restoring have no facts. An event that is not in the last group when it is reached was
+//! live during all earlier parts.
 
 use std::fmt;
 
@@ -64,8 +65,8 @@ pub fn start(context: &Context) -> Result<StartView, Problem> {
     })
 }
 
-/// The part at a position. `layout_of` identifies a shard's state in memory: it has to differ between processes, and to change when the
-/// state is replaced. In another layout, the shard's orders are copied from the beginning.
+/// The part at a position. `layout_of` identifies a shard's state in memory: it has to differ between processes, and to
+/// change when the state is replaced. In another layout, the shard's orders are copied from the beginning.
 ///
 /// # Errors
 /// The position is malformed, or as [`Keys::page`].

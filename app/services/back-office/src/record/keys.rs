@@ -82,7 +82,8 @@ impl Keys {
             | Change::TicketPassedOn { event, ticket, .. } => {
                 self.of(*event).tickets.insert(*ticket);
             }
-            // Waiting rooms, holds, offers and unpaid orders are not in the record, and a seat that is listed for resale stays sold.
+            // Waiting rooms, holds, offers and unpaid orders are not in the record, and a seat that is listed for
+            // resale stays sold.
             Change::QueueJoined { .. }
             | Change::QueueDrawn { .. }
             | Change::QueueAdmitted { .. }

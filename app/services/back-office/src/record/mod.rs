@@ -1,8 +1,8 @@
 //! The relational record of events, seats, orders and tickets, for `usher export postgres` (ADR 0093).
 //!
-//! Rows always follow from the present state or the archive, through [`Keys::page`]. The feed only names the keys that have changed, and a copy
-//! lists all keys. Each request first catches up with all groups, so rows never go back in time when the exporter changes nodes.
-//! Locks are held for one order, ticket or section at a time.
+//! Rows always follow from the present state or the archive, through [`Keys::page`]. The feed only names the keys that
+//! have changed, and a copy lists all keys. Each request first catches up with all groups, so rows never go back in
+//! time when the exporter changes nodes. Locks are held for one order, ticket or section at a time.
 //!
 //! | module | contents |
 //! |---|---|

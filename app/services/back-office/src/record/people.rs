@@ -1,5 +1,5 @@
-//! Names and email addresses. The feed has no facts about accounts, so the exporter compares fingerprints of buckets of them. That finds
-//! every change and erasure, however long the exporter was stopped.
+//! Names and email addresses. The feed has no facts about accounts, so the exporter compares fingerprints of buckets of
+//! them. That finds every change and erasure, however long the exporter was stopped.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,5 @@
-//! The thread on which rows are made. There is one per node, so any number of exporters takes at most one core from the sale.
+//! The thread on which rows are made. There is one per node, so any number of exporters takes at most one core from the
+//! sale.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -39,7 +40,8 @@ impl Reader {
         result.await.ok_or_else(failed)?
     }
 
-    /// Orders with a contact that were found in the archive. Contacts are compared often, and an order never changes its event.
+    /// Orders with a contact that were found in the archive. Contacts are compared often, and an order never changes
+    /// its event.
     pub(super) fn archived_orders(&self) -> MutexGuard<'_, BTreeMap<OrderId, EventId>> {
         self.archived_orders.lock().unwrap_or_else(PoisonError::into_inner)
     }

@@ -28,7 +28,8 @@ pub fn suspicious_tickets(context: &Context, record: &EventRecord, now: Timestam
     Some(watch.suspicious_tickets).filter(|tickets| *tickets > 0 && is_upcoming(record, now))
 }
 
-/// The largest group that is not exempt in the waiting room of an event or a sale phase, if it is large and the roster is open.
+/// The largest group that is not exempt in the waiting room of an event or a sale phase, if it is large and the roster
+/// is open.
 pub fn large_group(context: &Context, record: &EventRecord, now: Timestamp) -> Result<Option<GroupStatus>, Problem> {
     let rules = &record.plan.rules;
     if rules.queue.is_none() || rules.sale == Sale::Closed || !is_upcoming(record, now) {

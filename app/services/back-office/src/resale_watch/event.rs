@@ -1,6 +1,7 @@
 //! The job's state and steps for one event or sale phase.
 //!
-//! An email is recorded right after it has entered the outbox. Only the loss of the leader between these two entries repeats it.
+//! An email is recorded right after it has entered the outbox. Only the loss of the leader between these two entries
+//! repeats it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -24,8 +25,8 @@ use crate::review::undecided::Undecided;
 
 const RETRY_MS: u64 = 10_000;
 
-/// New orders can take others off the review's list, and those could then never be decided. So during an alert, a review that is older
-/// than this is repeated if the orders have changed.
+/// New orders can take others off the review's list, and those could then never be decided. So during an alert, a
+/// review that is older than this is repeated if the orders have changed.
 const REVIEW_AGE_MS_MAX: u64 = 300_000;
 
 /// The positions of the replicas at the beginning of a pass.
@@ -77,7 +78,8 @@ enum Topic {
 pub(super) struct WatchedEvent {
     record: Arc<EventRecord>,
     shards: Vec<ShardId>,
-    /// The log positions of `shards`, added up, at which `totals` were read. `None` if they have to be read and checked again.
+    /// The log positions of `shards`, added up, at which `totals` were read. `None` if they have to be read and checked
+    /// again.
     applied: Option<u64>,
     totals: Totals,
     audit_number: u64,

@@ -1,7 +1,9 @@
-//! The automatic fraud review, and the emails about resellers: a job of the system group's leader. It never changes an order.
+//! The automatic fraud review, and the emails about resellers: a job of the system group's leader. It never changes an
+//! order.
 //!
-//! A pass compares each upcoming event's running totals with those of the previous pass, and reads only the shards that have applied an
-//! entry since. Orders are read only by a review. The results are in the catalogue ([`catalogue::ResaleWatch`]).
+//! A pass compares each upcoming event's running totals with those of the previous pass, and reads only the shards that
+//! have applied an entry since. Orders are read only by a review. The results are in the catalogue
+//! ([`catalogue::ResaleWatch`]).
 //!
 //! | module | contents |
 //! |---|---|

@@ -1,13 +1,14 @@
-//! The times of an event's automatic reviews: at sell-out, and 30 seconds after the 32nd, 64th, 128th and so on paid order, because not
-//! every sale sells out. A ring that buys between two of these numbers is reviewed two minutes after the orders have grown by a twentieth,
-//! and when they pause.
+//! The times of an event's automatic reviews: at sell-out, and 30 seconds after the 32nd, 64th, 128th and so on paid
+//! order, because not every sale sells out. A ring that buys between two of these numbers is reviewed two minutes after
+//! the orders have grown by a twentieth, and when they pause.
 
 use catalogue::ResaleWatch;
 use ledger::Timestamp;
 
 const FIRST_MILESTONE: u32 = 32;
 
-/// A ring buys within seconds, and the review should see all of it. This is also the least time between two reviews at sell-out.
+/// A ring buys within seconds, and the review should see all of it. This is also the least time between two reviews at
+/// sell-out.
 const DELAY_MS: u64 = 30_000;
 
 /// A further sell-out counts if the orders have grown by more than one in this number. Each returned ticket causes one.
@@ -24,7 +25,8 @@ const PAUSE_ORDERS_MIN: u32 = 16;
 
 pub struct Schedule {
     orders: u32,
-    /// The highest milestone that `orders` have reached. It falls with refunds, so that a ring is reviewed again if it returns.
+    /// The highest milestone that `orders` have reached. It falls with refunds, so that a ring is reviewed again if it
+    /// returns.
     milestone: u32,
     /// Milestones with the times of their reviews, the earliest first.
     waiting: Vec<(Timestamp, u32)>,
@@ -32,9 +34,11 @@ pub struct Schedule {
     sold_out_orders: u32,
     sell_out_due: Option<Timestamp>,
     next_sell_out_min: Timestamp,
-    /// The time of the latest order, if the orders have grown enough for a review at a pause. That counts like one at sell-out.
+    /// The time of the latest order, if the orders have grown enough for a review at a pause. That counts like one at
+    /// sell-out.
     grown_at: Option<Timestamp>,
-    /// The fewest orders since the latest review or the beginning of this leadership, and when they had grown enough for another review.
+    /// The fewest orders since the latest review or the beginning of this leadership, and when they had grown enough
+    /// for another review.
     reviewed_orders: u32,
     outgrown_at: Option<Timestamp>,
 }

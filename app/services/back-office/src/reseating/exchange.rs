@@ -1,7 +1,7 @@
 //! Exchanges of paid tickets for another date (ADR 0111). One command decides about tickets and money.
 //!
-//! The new order's id follows from the clerk and the request, so a repetition finds it. Personal data is copied before the command,
-//! so that no order exists without it.
+//! The new order's id follows from the clerk and the request, so a repetition finds it. Personal data is copied before
+//! the command, so that no order exists without it.
 
 use std::sync::Arc;
 
@@ -157,7 +157,8 @@ impl<'a> Exchange<'a> {
         self.copy_personal_data(&exchange).await?;
         let command = cleared.into_command();
         let deadline = context.config.limits.deadline;
-        // The ledger exchanges only tickets that the buyer holds, so those of a corrected address return for this moment.
+        // The ledger exchanges only tickets that the buyer holds, so those of a corrected address return for this
+        // moment.
         let customer = self.other_customer(&exchange.tickets)?;
         if let Some(customer) = customer {
             Box::pin(give(

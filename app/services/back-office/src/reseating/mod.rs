@@ -1,8 +1,8 @@
-//! Other seats for sold tickets: `moves` within an event, an `exchange` for another date, and the reseating of all tickets in seats
-//! that are no longer used.
+//! Other seats for sold tickets: `moves` within an event, an `exchange` for another date, and the reseating of all
+//! tickets in seats that are no longer used.
 //!
-//! [`propose`] changes nothing. [`apply`] moves each order on its own, so every ticket always has a seat, and the next proposal finds
-//! the orders that have not moved yet (ADR 0060).
+//! [`propose`] changes nothing. [`apply`] moves each order on its own, so every ticket always has a seat, and the next
+//! proposal finds the orders that have not moved yet (ADR 0060).
 
 pub mod apply;
 mod exchange;

@@ -74,7 +74,8 @@ pub async fn create(
     })
 }
 
-/// Each moved ticket takes a further place of its order. Void tickets do not count, because the request may be a repetition.
+/// Each moved ticket takes a further place of its order. Void tickets do not count, because the request may be a
+/// repetition.
 pub(super) fn check_places(order: &Order, tickets: &[TicketId]) -> Result<(), Problem> {
     let wanted = order.tickets().filter(|id| tickets.contains(id)).count();
     let max = SEATS_PER_ORDER_MAX;

@@ -1,12 +1,12 @@
 //! Finds other seats for people whose seats are no longer used. It knows neither the ledger nor the hall plan.
 //!
 //! - A seat costs the same, or as little more as possible.
-//! - People of one order sit side by side, and as near to their earlier seats as possible. If no row has room for all, they become as
-//!   few groups as possible, near each other.
+//! - People of one order sit side by side, and as near to their earlier seats as possible. If no row has room for all,
+//!   they become as few groups as possible, near each other.
 //! - Wheelchair places go to exactly those holders who had one.
 //!
-//! Orders that are hard to place come first: those with wheelchair places, then the largest. If a ticket gets no seat, or none next to
-//! the rest of its party, the placement is repeated once without gaps between the orders.
+//! Orders that are hard to place come first: those with wheelchair places, then the largest. If a ticket gets no seat,
+//! or none next to the rest of its party, the placement is repeated once without gaps between the orders.
 
 use std::cmp::Reverse;
 

@@ -1,4 +1,5 @@
-//! The API of a restored shop: authorization, audit records and the translation of types. The work is done in [`after_sale::restore`].
+//! The API of a restored shop: authorization, audit records and the translation of types. The work is done in
+//! [`after_sale::restore`].
 //!
 //! The losses concern all houses, so only the shop's own admins have access.
 

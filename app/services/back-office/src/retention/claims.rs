@@ -1,4 +1,5 @@
-//! Claims that keep an expired account: tickets, offers and reservations for events to come, money that is owed, and credit.
+//! Claims that keep an expired account: tickets, offers and reservations for events to come, money that is owed, and
+//! credit.
 //!
 //! Archived events have none of these, because an event is archived only when it is over and settled.
 
@@ -62,7 +63,8 @@ pub(super) async fn remove_claimants(context: &Context, persons: &mut BTreeSet<B
     Ok(())
 }
 
-/// Whether valid tickets are still worth something: the event is to come, has no date, or was cancelled and has to refund them.
+/// Whether valid tickets are still worth something: the event is to come, has no date, or was cancelled and has to
+/// refund them.
 fn is_unfinished(record: &EventRecord, now: Timestamp) -> bool {
     let end = record.details.over_at();
     record.plan.rules.sale == Sale::Cancelled || end.is_none_or(|end| now < end)

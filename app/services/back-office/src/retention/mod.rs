@@ -1,4 +1,5 @@
-//! Retention of personal data: the job of the system group's leader that erases it when its period has ended (ADR 0098).
+//! Retention of personal data: the job of the system group's leader that erases it when its period has ended (ADR
+//! 0098).
 //!
 //! A pass keeps no state. Whatever it leaves undone is found by the next one, also on another leader.
 

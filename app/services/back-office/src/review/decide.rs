@@ -19,7 +19,8 @@ use super::scores::ORDERS_PER_GROUP_MAX;
 use crate::office::delayed::recall;
 use crate::office::new_codes::send_to_all;
 
-/// How long after the delivery a delay is kept whose codes have not all been replaced. Any other decision is kept much longer.
+/// How long after the delivery a delay is kept whose codes have not all been replaced. Any other decision is kept much
+/// longer.
 const UNFINISHED_KEPT_MS: u64 = 90 * 24 * 3_600_000;
 
 /// Delivers the tickets of orders later, or releases the orders.
@@ -86,8 +87,8 @@ async fn record_decision(
         until,
     };
     let until = answers_kept_until(record, context.backend.now());
-    // A delay is stored with this end until the codes are replaced. So a repetition finishes an interrupted request, and leaves a
-    // finished one alone.
+    // A delay is stored with this end until the codes are replaced. So a repetition finishes an interrupted request,
+    // and leaves a finished one alone.
     let unfinished = delivery.map(|at| at.plus_ms(UNFINISHED_KEPT_MS));
     if is_stored && delivery.is_some() && known.map(|it| it.until) != unfinished {
         return Ok(());

@@ -1,5 +1,5 @@
-//! Orders of an event that belong together: those of one person, of one card, of one pattern of addresses, and those whose tickets
-//! went to one recipient. So a ring of accounts is one entry.
+//! Orders of an event that belong together: those of one person, of one card, of one pattern of addresses, and those
+//! whose tickets went to one recipient. So a ring of accounts is one entry.
 
 use std::collections::{BTreeMap, BTreeSet};
 

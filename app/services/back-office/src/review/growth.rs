@@ -1,6 +1,7 @@
 //! The strength of a signal by the number of accounts that show it, in percent of the signal's weight.
 //!
-//! Households share cards, domains and evenings, so up to their size sharing means nothing. Beyond it, the strength grows evenly.
+//! Households share cards, domains and evenings, so up to their size sharing means nothing. Beyond it, the strength
+//! grows evenly.
 
 /// The strength at which a signal has its weight.
 pub const FULL: u32 = 100;

@@ -1,7 +1,8 @@
 //! Accounts of an event whose addresses or names suggest one owner.
 //!
-//! Every resemblance also occurs among strangers, and the more often the larger the sale is. So each rule has a test against chance:
-//! a series has no large gaps, a name is much more frequent than the event's other names, and the buyers of a domain buy unlike others.
+//! Every resemblance also occurs among strangers, and the more often the larger the sale is. So each rule has a test
+//! against chance: a series has no large gaps, a name is much more frequent than the event's other names, and the
+//! buyers of a domain buy unlike others.
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,5 @@
-//! Reading the orders of an event and of the same house's other events. Each ledger lock is held briefly, so that a sale
-//! does not wait.
+//! Reading the orders of an event and of the same house's other events. Each ledger lock is held briefly, so that a
+//! sale does not wait.
 
 use std::collections::BTreeMap;
 
@@ -59,7 +59,8 @@ pub(super) fn read(events: &[OpenEvent]) -> Result<PaidOrders, Problem> {
     Ok(PaidOrders::new(events.collect(), orders))
 }
 
-/// `numbers`: events of this context, with their positions in `events`. Extras are no tickets, so orders of extras alone are left out.
+/// `numbers`: events of this context, with their positions in `events`. Extras are no tickets, so orders of extras
+/// alone are left out.
 fn orders_of(
     context: &Context,
     events: &[OpenEvent],
@@ -100,7 +101,8 @@ fn orders_of(
         for slice in orders[from..].chunks_mut(SLICE) {
             add_payments(context, shard, slice)?;
         }
-        // The third declined payment ends an order, and the buyer begins another. A ledger remembers ended orders for an hour.
+        // The third declined payment ends an order, and the buyer begins another. A ledger remembers ended orders for
+        // an hour.
         context.read(shard, |ledger, _| {
             let closed = ledger.closed_orders();
             for closed in closed.filter(|closed| closed.why == CloseReason::Declined) {

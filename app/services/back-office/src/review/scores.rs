@@ -32,7 +32,8 @@ pub struct Scored {
     pub orders: Vec<PaidOrder>,
 }
 
-/// All groups of an event with their signals. `contact` decrypts a buyer's name and address, which are forgotten afterwards.
+/// All groups of an event with their signals. `contact` decrypts a buyer's name and address, which are forgotten
+/// afterwards.
 pub fn assessed<'a>(
     all: &'a PaidOrders,
     event: usize,

@@ -1,7 +1,8 @@
 //! Risk and trust signals, derived only from data that all orders have.
 //!
-//! A signal is seldom a proof: families share a card, and fans come to many evenings. So a signal is weak or absent where honest buyers
-//! are, and grows from there (`growth`). `trial` shows how many of those who showed a signal have come to the event.
+//! A signal is seldom a proof: families share a card, and fans come to many evenings. So a signal is weak or absent
+//! where honest buyers are, and grows from there (`growth`). `trial` shows how many of those who showed a signal have
+//! come to the event.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -197,8 +198,8 @@ impl Review<'_> {
         (accounts.len(), cards.len())
     }
 
-    /// The most tickets beyond a household's that more accounts than a couple have paid with one card. The limit per card leaves a
-    /// ring only a few accounts on each.
+    /// The most tickets beyond a household's that more accounts than a couple have paid with one card. The limit per
+    /// card leaves a ring only a few accounts on each.
     fn surplus_tickets(&self) -> usize {
         let mut cards: BTreeMap<Instrument, Vec<&PaidOrder>> = BTreeMap::new();
         for order in self.group {
@@ -251,7 +252,8 @@ impl Review<'_> {
         Some(Signal::new(ReviewSign::AtOnce, strength, accounts, seconds))
     }
 
-    /// Friends are the same people each time, and a reseller's customers are not. So the recipients count, not the tickets.
+    /// Friends are the same people each time, and a reseller's customers are not. So the recipients count, not the
+    /// tickets.
     fn passed_on(&self) -> Option<Signal> {
         let mut by_event: BTreeMap<(BuyerId, usize), BTreeSet<BuyerId>> = BTreeMap::new();
         let mut tickets = 0_usize;

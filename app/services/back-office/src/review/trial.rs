@@ -1,6 +1,7 @@
 //! Backtest of review rules on past events.
 //!
-//! A buyer who attended the event was not a reseller. So a rule that would have flagged many of them produces false positives.
+//! A buyer who attended the event was not a reseller. So a rule that would have flagged many of them produces false
+//! positives.
 
 use std::collections::BTreeMap;
 

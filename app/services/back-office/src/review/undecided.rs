@@ -80,8 +80,8 @@ impl Undecided {
     }
 }
 
-/// Whether an entry is listed only because a few people at one domain have bought at most two tickets each on average, and less than the
-/// purchase limit allows. Colleagues do that, while a reseller buys the limit.
+/// Whether an entry is listed only because a few people at one domain have bought at most two tickets each on average,
+/// and less than the purchase limit allows. Colleagues do that, while a reseller buys the limit.
 fn is_company(entry: &Scored, rules: &ReviewRules, limit: u16) -> bool {
     let mut signals = entry.found.iter();
     if !signals.any(|it| it.sign == ReviewSign::AddressPattern && it.variant == Some("domain")) {

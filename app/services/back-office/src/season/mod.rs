@@ -1,7 +1,7 @@
 //! The season at a glance: the caller's events by production, with tickets, revenue and totals.
 //!
-//! The ledgers count seats and money as they change, and an archived event has its sums in the catalogue. So no order is scanned, and
-//! no file is loaded.
+//! The ledgers count seats and money as they change, and an archived event has its sums in the catalogue. So no order
+//! is scanned, and no file is loaded.
 
 pub(crate) mod dates;
 pub(crate) mod filter;

@@ -17,7 +17,8 @@ use crate::lists::money::whole;
 #[derive(Default)]
 pub struct Books {
     accounts: BTreeMap<Account, Turnover>,
-    /// The month's part of `provider`, by name. It has no opening balances, because summaries of archived events lack the names.
+    /// The month's part of `provider`, by name. It has no opening balances, because summaries of archived events lack
+    /// the names.
     payment_accounts: BTreeMap<String, Turnover>,
     /// The postings of the month.
     posted: Totals,

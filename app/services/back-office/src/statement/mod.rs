@@ -82,7 +82,8 @@ pub async fn show(
     })
 }
 
-/// Archived events whose postings ended before the month count by their summaries, and those that began after it not at all.
+/// Archived events whose postings ended before the month count by their summaries, and those that began after it not at
+/// all.
 async fn add_up(
     context: &Context,
     events: Vec<AnyEvent>,

@@ -18,7 +18,8 @@ pub struct Month {
 }
 
 impl Month {
-    /// The month `name`, or the present one. Its time zone is that of the earliest event, so new events do not change past months.
+    /// The month `name`, or the present one. Its time zone is that of the earliest event, so new events do not change
+    /// past months.
     ///
     /// # Errors
     /// `QUERY_INVALID` if the name is not that of a month.

@@ -10,7 +10,8 @@ pub(crate) fn is_inherited(voucher: &Voucher, now: Timestamp) -> bool {
     matches!(voucher.codes, VoucherCodes::Common(_)) && voucher.ends_at.is_none_or(|end| now < end)
 }
 
-/// A voucher of `from` as the next one of `to`. `None` if `to` has another currency, or lacks its sections or blocked seats.
+/// A voucher of `from` as the next one of `to`. `None` if `to` has another currency, or lacks its sections or blocked
+/// seats.
 pub(crate) fn copy_to(voucher: &Voucher, from: &EventRecord, to: &EventRecord) -> Option<Voucher> {
     let (before, rules) = (&from.plan.rules, &to.plan.rules);
     let is_everywhere = voucher.sections.is_empty() && voucher.seats.is_empty();

@@ -128,7 +128,8 @@ impl Context {
         self.any_event(event).ok_or_else(crate::rejections::unknown_event)
     }
 
-    /// The events that `is_wanted` accepts by their id and house, each once: the live ones by id, then the archived ones by id.
+    /// The events that `is_wanted` accepts by their id and house, each once: the live ones by id, then the archived
+    /// ones by id.
     pub fn any_events(&self, is_wanted: impl Fn(EventId, u128) -> bool) -> Vec<AnyEvent> {
         read_catalogue(&*self.backend, |catalogue| {
             let live = catalogue.events();

@@ -1,4 +1,5 @@
-//! Loading of archived events into the cache. One file is loaded at a time, so the archive takes at most one core from a sale.
+//! Loading of archived events into the cache. One file is loaded at a time, so the archive takes at most one core from
+//! a sale.
 
 use std::pin::pin;
 use std::sync::Arc;
@@ -19,7 +20,8 @@ impl Context {
     /// The load counts for the event's house, in which visitors who have not signed in are one caller.
     ///
     /// # Errors
-    /// `OVERLOADED` if too many requests of this caller or house wait for files; `NOT_READY` if no reachable node has this one.
+    /// `OVERLOADED` if too many requests of this caller or house wait for files; `NOT_READY` if no reachable node has
+    /// this one.
     pub async fn open_archive(&self, archived: &ArchivedEvent) -> Result<Arc<OpenArchive>, Problem> {
         let (archives, id) = (&self.archives, archived.contents.file);
         let version = self.backend.version();

@@ -1,4 +1,5 @@
-//! The context in which an event, an order or a ticket is found. `None` stands for the live state, which also answers for unknown ids.
+//! The context in which an event, an order or a ticket is found. `None` stands for the live state, which also answers
+//! for unknown ids.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -75,8 +76,8 @@ impl Context {
                 let is_restored = catalogue.archive().restored_at(event).is_some();
                 (is_restored, first.map(|section| section.shard))
             });
-            // The local replicas of the catalogue and of the shards apply their logs independently. All shards are sealed before the
-            // first one drops the event, so one shard shows whether it is leaving.
+            // The local replicas of the catalogue and of the shards apply their logs independently. All shards are
+            // sealed before the first one drops the event, so one shard shows whether it is leaving.
             let mark = |shard| live.read(shard, |it, _| it.archive_mark(event));
             let is_leaving = shard
                 .map(mark)
@@ -104,8 +105,8 @@ impl Context {
         Ok(false)
     }
 
-    /// `None` for an order that the local replica of its shard lacks is certain: it is in no event that the shard had dropped
-    /// before this call.
+    /// `None` for an order that the local replica of its shard lacks is certain: it is in no event that the shard had
+    /// dropped before this call.
     ///
     /// # Errors
     /// `NOT_READY` while this node's index is incomplete and does not have the order.

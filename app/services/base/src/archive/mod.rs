@@ -1,4 +1,5 @@
-//! Read access to the archive of finished events, and requests to archive or restore one (ADR 0094). The job is in `back_office::archive`.
+//! Read access to the archive of finished events, and requests to archive or restore one (ADR 0094). The job is in
+//! `back_office::archive`.
 
 mod any_event;
 mod load;

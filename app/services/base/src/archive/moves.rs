@@ -1,7 +1,8 @@
 //! Reads that take several locks, and must not miss an event that enters or leaves the archive meanwhile.
 //!
-//! An event that the local catalogue shows as archived is read from its file, which never changes. A live one is read from the shards,
-//! whose replicas may have dropped it already, or not have restored it yet. Such a read is watched, and repeated if it has moved.
+//! An event that the local catalogue shows as archived is read from its file, which never changes. A live one is read
+//! from the shards, whose replicas may have dropped it already, or not have restored it yet. Such a read is watched,
+//! and repeated if it has moved.
 
 use std::sync::Arc;
 
@@ -78,7 +79,8 @@ impl OpenEvent {
 }
 
 impl Context {
-    /// Repeats `attempt` while it returns `None`, which means that an event has moved. All replicas catch up in between.
+    /// Repeats `attempt` while it returns `None`, which means that an event has moved. All replicas catch up in
+    /// between.
     pub async fn until_unmoved<T, F: Future<Output = Result<Option<T>, Problem>>>(
         &self,
         attempt: impl Fn() -> F,

@@ -17,7 +17,8 @@ const DEFAULT_AFTER_DAYS: u64 = 90;
 const DAY_MS: u64 = 24 * 3_600_000;
 
 impl ArchivePolicy {
-    /// Whether an event is archived now without a request. Events without a date never are. A phase follows the last night of its tour.
+    /// Whether an event is archived now without a request. Events without a date never are. A phase follows the last
+    /// night of its tour.
     pub fn is_due(&self, catalogue: &Catalogue, record: &EventRecord, now: Timestamp) -> bool {
         if record.plan.is_phase() {
             return catalogue.tour(record.plan.tour_id()).all(|it| it.plan.is_phase());
@@ -56,7 +57,8 @@ pub(super) fn check_finished(record: &EventRecord, now: Timestamp) -> Result<(),
 }
 
 /// # Errors
-/// `EVENT_IN_USE` with the reason for which a local replica would refuse the seal, or before the last email of a settlement.
+/// `EVENT_IN_USE` with the reason for which a local replica would refuse the seal, or before the last email of a
+/// settlement.
 pub fn check_settled(context: &Context, event: EventId) -> Result<(), Problem> {
     let ignores_mail = !context.config.archive.delivers_mail;
     if !ignores_mail && read_catalogue(&*context.backend, |it| it.awaits_settlement_mail(event)) {

@@ -1,4 +1,5 @@
-//! Archiving and restoring on request. A request only records the first step, and waits for the worker. Callers authorize it.
+//! Archiving and restoring on request. A request only records the first step, and waits for the worker. Callers
+//! authorize it.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
-//! The development token issuer, which signs a token for any person and role. Only nodes with `dev = true` have its route.
+//! The development token issuer, which signs a token for any person and role. Only nodes with `dev = true` have its
+//! route.
 
 use api_types::auth::{TokenAnswer, TokenRequest};
 use api_types::problem::{Code, Problem};

@@ -1,5 +1,5 @@
-//! Authorization and the audit log. The API's route table says which roles may call which routes, and `rights` what their callers may
-//! do for which house.
+//! Authorization and the audit log. The API's route table says which roles may call which routes, and `rights` what
+//! their callers may do for which house.
 
 pub mod audit;
 pub mod issue;

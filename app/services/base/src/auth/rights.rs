@@ -1,11 +1,11 @@
-//! Permissions of callers in the house that runs an event. Nothing else compares callers with the organizer of an event.
-//! `docs/organizers/team.md` has the roles of members as a table.
+//! Permissions of callers in the house that runs an event. Nothing else compares callers with the organizer of an
+//! event. `docs/organizers/team.md` has the roles of members as a table.
 //!
-//! A member can be limited to certain events. Their role then applies at those events and not in the house as a whole, so a
-//! service that names no event refuses them, unless it uses [`Rights::house_of_member`].
+//! A member can be limited to certain events. Their role then applies at those events and not in the house as a whole,
+//! so a service that names no event refuses them, unless it uses [`Rights::house_of_member`].
 //!
-//! An API key for an existing house is no member. It may do everything there except [`Task::House`], so it can neither invite people,
-//! whose access would outlast its revocation, nor change the bank account.
+//! An API key for an existing house is no member. It may do everything there except [`Task::House`], so it can neither
+//! invite people, whose access would outlast its revocation, nor change the bank account.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -41,8 +41,8 @@ pub enum Task {
     Figures,
     /// Events, drafts, hall plans, pictures, prices and sales.
     Sale,
-    /// Refunds, payouts, moves, complimentary tickets, blocked seats, the feed, and the money of the house: all tills, debts and
-    /// the statement.
+    /// Refunds, payouts, moves, complimentary tickets, blocked seats, the feed, and the money of the house: all tills,
+    /// debts and the statement.
     Orders,
     /// Lists of people, announcements, the fraud review, and giving tickets new codes.
     People,
@@ -52,10 +52,11 @@ pub enum Task {
     Doors,
     /// The house itself and its members.
     House,
-    /// Reading an order, selling, reserving, taking payments, and closing one's own till. Every role with [`Self::Orders`] has it.
+    /// Reading an order, selling, reserving, taking payments, and closing one's own till. Every role with
+    /// [`Self::Orders`] has it.
     Counter,
-    /// Finding the order of a customer, its names, answers, notes and receipts, and printing or sending its tickets. Every role
-    /// with [`Self::People`] has it.
+    /// Finding the order of a customer, its names, answers, notes and receipts, and printing or sending its tickets.
+    /// Every role with [`Self::People`] has it.
     Customers,
     /// Reading sums of money, such as the revenue. Every role with [`Self::Orders`] has it.
     Revenue,
@@ -225,14 +226,15 @@ impl Rights {
     /// The house for which a request speaks that concerns no event yet.
     ///
     /// # Errors
-    /// `HOUSE_UNKNOWN` if the caller is no member of it, `ROLE_MISSING` for a member with another role or with certain events only,
-    /// and `FORBIDDEN` for a key of one event.
+    /// `HOUSE_UNKNOWN` if the caller is no member of it, `ROLE_MISSING` for a member with another role or with certain
+    /// events only, and `FORBIDDEN` for a key of one event.
     pub fn house(&self, chosen: ChosenHouse, task: Task) -> Result<HouseId, Problem> {
         let house = self.house_of_member(chosen, task)?;
         self.require_in(task, house).map(|()| house)
     }
 
-    /// As [`Self::house`], but also for a member who is limited to certain events. The service must reveal nothing about others.
+    /// As [`Self::house`], but also for a member who is limited to certain events. The service must reveal nothing
+    /// about others.
     pub fn house_of_member(&self, chosen: ChosenHouse, task: Task) -> Result<HouseId, Problem> {
         self.caller.require_all_events()?;
         let unknown = || {
@@ -281,7 +283,8 @@ impl Context {
         self.rights(caller).require(task, event)
     }
 
-    /// Whether the caller may see and decide what concerns all houses: an operator, or an admin of the shop's owner or of every house.
+    /// Whether the caller may see and decide what concerns all houses: an operator, or an admin of the shop's owner or
+    /// of every house.
     pub fn is_shop_admin(&self, caller: &Caller) -> bool {
         let rights = self.rights(caller);
         let is_admin = |house| rights.may_in(Task::House, house);
@@ -329,7 +332,8 @@ pub fn runs_doors(people: &People, house: HouseId, event: EventId, person: Buyer
 
 /// Whether a person who was an admin of a house still is one. The webhooks that they have set up depend on it.
 ///
-/// A house without recorded members has only its founder. `was_staff`: the founder had the role of an organizer from an operator.
+/// A house without recorded members has only its founder. `was_staff`: the founder had the role of an organizer from an
+/// operator.
 pub fn is_admin(people: &People, house: HouseId, person: BuyerId, was_staff: bool) -> bool {
     if people.members(house).next().is_none() {
         return !was_staff || is_organizer(people, person);
@@ -360,7 +364,8 @@ fn limits(people: &People, person: BuyerId) -> BTreeMap<HouseId, BTreeSet<EventI
     limits.collect()
 }
 
-/// Whether an operator or an identity provider lets the caller run events of their own. Others are only members of houses.
+/// Whether an operator or an identity provider lets the caller run events of their own. Others are only members of
+/// houses.
 fn has_own_house(people: &People, caller: &Caller) -> bool {
     match caller.session {
         Some(session) => is_organizer(people, caller.person) || people.is_session_granted(session),
@@ -374,7 +379,8 @@ pub fn is_organizer(people: &People, person: BuyerId) -> bool {
     known.is_some_and(|person| person.roles.contains(StaffRole::Organizer))
 }
 
-/// The header `Usher-House`: the id of the house for which a request speaks. Without it, that is the caller's first one.
+/// The header `Usher-House`: the id of the house for which a request speaks. Without it, that is the caller's first
+/// one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ChosenHouse(pub Option<HouseId>);
 

@@ -49,7 +49,8 @@ impl DocumentCache {
         Some(pin)
     }
 
-    /// Returns the pin of an earlier caller, if there is one, so that all pins protect the copy that [`Self::get`] finds.
+    /// Returns the pin of an earlier caller, if there is one, so that all pins protect the copy that [`Self::get`]
+    /// finds.
     pub fn insert(&self, id: DocumentId, bytes: Bytes) -> DocumentPin {
         let mut cached = self.lock();
         if let Some(known) = cached.all.get(&id).and_then(Weak::upgrade) {

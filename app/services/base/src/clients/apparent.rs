@@ -1,7 +1,7 @@
 //! The client that seems to have sent a request.
 //!
-//! Behind an unknown proxy it is the address that the proxy reports last. A client that connects directly can forge that one, so it
-//! is used to share capacity among clients, and never to block one permanently.
+//! Behind an unknown proxy it is the address that the proxy reports last. A client that connects directly can forge
+//! that one, so it is used to share capacity among clients, and never to block one permanently.
 
 use crate::address_block::AddressBlock;
 

@@ -1,12 +1,12 @@
 //! Rate limits of requests per sender (token buckets).
 //!
 //! People who have signed in have budgets of their own, wherever they are: many of them can share one address, as on a
-//! campus or in a mobile network. A program that signs tokens with the cluster's key may buy for many people
-//! under one subject, so the operator can raise its budgets. Those of staff are always large. Requests without a sign-in count for their network, a `/24` of IPv4
-//! or a `/56` of IPv6, so that changing the address within it does not help.
+//! campus or in a mobile network. A program that signs tokens with the cluster's key may buy for many people under one
+//! subject, so the operator can raise its budgets. Those of staff are always large. Requests without a sign-in count
+//! for their network, a `/24` of IPv4 or a `/56` of IPv6, so that changing the address within it does not help.
 //!
-//! These limits protect the node. They are kept in its memory, and each node has its own. Limits that protect the promises
-//! to buyers are decided in the log.
+//! These limits protect the node. They are kept in its memory, and each node has its own. Limits that protect the
+//! promises to buyers are decided in the log.
 
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -19,8 +19,8 @@ use crate::config::ClientLimits;
 use crate::identity::{Caller, Role};
 use crate::load_class::LoadClass;
 
-/// The owner of the budgets that a caller uses. A buyer has separate ones at each house's domain, because that house can use them up
-/// (ADR 0141).
+/// The owner of the budgets that a caller uses. A buyer has separate ones at each house's domain, because that house
+/// can use them up (ADR 0141).
 pub fn sender_of(caller: &Caller) -> Sender {
     match caller.role {
         Role::Buyer if caller.is_program => Sender::Program(caller.person.0),
@@ -100,8 +100,8 @@ const PARTS: usize = 16;
 /// An idle sender can make the requests of this time at once.
 const BURST_S: u64 = 10;
 
-/// A request that changes something costs as much as this number of others. With the default budget, a person can try to
-/// request a hold once a second, so a program that waits for free seats is no faster than people.
+/// A request that changes something costs as much as this number of others. With the default budget, a person can try
+/// to request a hold once a second, so a program that waits for free seats is no faster than people.
 const WRITE_COST: u64 = 20;
 
 /// With the default budget, a person can change each of the 64 tickets of an order at once.
@@ -229,11 +229,12 @@ impl RequestRates {
         })
     }
 
-    /// Looks up a promo code with `find`, and counts the try if there is none. The try is counted first and given back, so that
-    /// concurrent tries cannot exceed the budget.
+    /// Looks up a promo code with `find`, and counts the try if there is none. The try is counted first and given back,
+    /// so that concurrent tries cannot exceed the budget.
     ///
     /// # Errors
-    /// `VOUCHER_TRIES_MAX` with `Retry-After`. A right code is refused as well then, or the refusals would single it out.
+    /// `VOUCHER_TRIES_MAX` with `Retry-After`. A right code is refused as well then, or the refusals would single it
+    /// out.
     pub fn try_code<T>(
         &self,
         sender: Sender,

@@ -1,4 +1,5 @@
-//! The addresses to which webhooks may be sent. Organizers choose the URLs, so they must not reach the operator's network.
+//! The addresses to which webhooks may be sent. Organizers choose the URLs, so they must not reach the operator's
+//! network.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use std::sync::LazyLock;
@@ -8,8 +9,8 @@ use http::Uri;
 
 use crate::address_block::AddressBlock;
 
-/// Blocks of IANA's special-purpose registries that are not globally reachable, and multicast. IPv6 outside `2000::/3` is refused
-/// as a whole, which covers unique local, link-local and multicast addresses and NAT64.
+/// Blocks of IANA's special-purpose registries that are not globally reachable, and multicast. IPv6 outside `2000::/3`
+/// is refused as a whole, which covers unique local, link-local and multicast addresses and NAT64.
 static NOT_PUBLIC: LazyLock<[AddressBlock; 19]> = LazyLock::new(|| {
     [
         "0.0.0.0/8",

@@ -27,15 +27,15 @@ impl Widget {
 pub trait HumanCheck: Send + Sync + 'static {
     fn widget(&self) -> &Widget;
 
-    /// Whether the service has recognized a person. It accepts each answer of its widget once, but the first verdict counts for
-    /// all requests of the same `attempt`.
+    /// Whether the service has recognized a person. It accepts each answer of its widget once, but the first verdict
+    /// counts for all requests of the same `attempt`.
     ///
     /// # Errors
     /// The reason why the service has not decided.
     fn verify<'a>(&'a self, answer: &'a str, attempt: Attempt) -> BoxFuture<'a, Result<bool, String>>;
 }
 
-/// A person's answer for one purpose, such as joining an event. It is the same when the person sends the answer again, because the first request was lost or
-/// failed later, also at another node.
+/// A person's answer for one purpose, such as joining an event. It is the same when the person sends the answer again,
+/// because the first request was lost or failed later, also at another node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Attempt(pub u128);

@@ -103,8 +103,8 @@ pub struct Shop {
 }
 
 impl Shop {
-    /// The beginning of links for the buyers of a house: its domain, or else `public_url`. The house can read such a link, so it
-    /// must not grant anything at another house.
+    /// The beginning of links for the buyers of a house: its domain, or else `public_url`. The house can read such a
+    /// link, so it must not grant anything at another house.
     pub fn url_of(&self, house: u128) -> Option<&str> {
         let own = self.domains.of_house(HouseId(house));
         own.map(|domain| domain.url.as_str()).or(self.public_url.as_deref())
@@ -147,15 +147,16 @@ pub struct TicketKey {
 
 #[derive(Clone, Debug)]
 pub struct Limits {
-    /// Requests that run at the same time, without the provider's notices. Browsing is shed at 50 % of it, polling at 70 %,
-    /// joining at 85 %, holds at 100 %; payments never.
+    /// Requests that run at the same time, without the provider's notices. Browsing is shed at 50 % of it, polling at
+    /// 70 %, joining at 85 %, holds at 100 %; payments never.
     pub requests_max: usize,
-    /// Notices of the payment provider that are handled at the same time. They have their own limit, because any client can send half of one: its
-    /// signature can only be checked when the whole body has arrived.
+    /// Notices of the payment provider that are handled at the same time. They have their own limit, because any client
+    /// can send half of one: its signature can only be checked when the whole body has arrived.
     pub webhooks_max: usize,
     /// Buyers that wait for the next batch of joins, per event.
     pub joins_waiting_max: usize,
-    /// Open streams of seat changes, and streams and long polls of the feed, of one house. All houses can have a seventh more.
+    /// Open streams of seat changes, and streams and long polls of the feed, of one house. All houses can have a
+    /// seventh more.
     pub streams_max: usize,
     /// Background tasks, which continue after a request is answered.
     pub tasks_max: usize,
@@ -199,7 +200,8 @@ pub struct ClientLimits {
     pub unverified_joins_max: u32,
     /// Reading requests per second of one person who has signed in. Joins and holds cost 20 times as much.
     pub person_per_s: u32,
-    /// The same for each subject of tokens that a program of the operator has signed. The default is that of a development node.
+    /// The same for each subject of tokens that a program of the operator has signed. The default is that of a
+    /// development node.
     pub program_per_s: u32,
     /// The same for all requests without a sign-in from one network.
     pub network_per_s: u32,

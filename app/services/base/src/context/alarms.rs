@@ -28,7 +28,8 @@ impl SaleContext {
         alarms
     }
 
-    /// The problems of all nodes, the most urgent first: this node's present ones, and the latest reports of the others.
+    /// The problems of all nodes, the most urgent first: this node's present ones, and the latest reports of the
+    /// others.
     pub fn shop_alarms(&self) -> Vec<ListedAlarm> {
         self.list_alarms(self.own_alarms(), true)
     }

@@ -7,7 +7,8 @@ use people::SessionId;
 use super::Context;
 
 impl Context {
-    /// Whether the local replica knows that a session has ended. One that has just begun at another node is unknown, and not over.
+    /// Whether the local replica knows that a session has ended. One that has just begun at another node is unknown,
+    /// and not over.
     pub fn is_session_over(&self, session: SessionId) -> bool {
         let now = self.backend.now();
         read_people(&*self.backend, |people, _| people.is_session_over(session, now))

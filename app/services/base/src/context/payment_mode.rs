@@ -1,7 +1,7 @@
 //! The mode of a house's payment account: test keys, live keys, or no provider (ADR 0138).
 //!
-//! The log's record decides, so all nodes and fronts agree while they are restarted with other keys. Without a recorded mode, the node's
-//! own settings decide.
+//! The log's record decides, so all nodes and fronts agree while they are restarted with other keys. Without a recorded
+//! mode, the node's own settings decide.
 
 use catalogue::backend::read_catalogue;
 use catalogue::{AccountMode, AccountSettings};

@@ -67,8 +67,8 @@ impl SaleContext {
             .ok_or_else(|| Problem::new(Code::NOT_READY, "the cluster is not initialized"))
     }
 
-    /// Whether the cluster has the shard that an id or a cursor names. The local catalogue may lack a shard that was just added,
-    /// so it catches up before the answer is `false`.
+    /// Whether the cluster has the shard that an id or a cursor names. The local catalogue may lack a shard that was
+    /// just added, so it catches up before the answer is `false`.
     pub async fn has_shard(&self, shard: ShardId) -> Result<bool, Problem> {
         let router = self.router()?;
         if shard.0 <= router.count() {
@@ -118,8 +118,8 @@ impl SaleContext {
     /// Like [`Self::read_room`], for answers that buyers act on and ask for often.
     ///
     /// # Errors
-    /// `NOT_READY` while the waiting room may be older than [`CURRENT_MS_MAX`], as after a start without a quorum: a queue
-    /// position would seem to get worse. This does not wait, because many thousands of buyers ask at once.
+    /// `NOT_READY` while the waiting room may be older than [`CURRENT_MS_MAX`], as after a start without a quorum: a
+    /// queue position would seem to get worse. This does not wait, because many thousands of buyers ask at once.
     pub fn read_current_room<T>(
         &self,
         record: &EventRecord,
@@ -183,7 +183,8 @@ impl Context {
             || rules.sale == Sale::Paused && now < rules.opens_at && self.is_paused_by_repair(record)
     }
 
-    /// Checks that the box office may give out seats of an event. It ignores an organizer's pause, but not that of a repair.
+    /// Checks that the box office may give out seats of an event. It ignores an organizer's pause, but not that of a
+    /// repair.
     ///
     /// # Errors
     /// `SALE_PAUSED` while lost tickets can have seats that look available.
@@ -199,7 +200,8 @@ impl Context {
     /// catches up first.
     ///
     /// # Errors
-    /// `EVENT_UNKNOWN` only if no node has acknowledged the event. `EVENT_ARCHIVED` if it is archived, and this context does not show it.
+    /// `EVENT_UNKNOWN` only if no node has acknowledged the event. `EVENT_ARCHIVED` if it is archived, and this context
+    /// does not show it.
     pub async fn event_to_change(&self, event: EventId) -> Result<Arc<EventRecord>, Problem> {
         if let Ok(record) = self.event(event) {
             return Ok(record);

@@ -1,7 +1,7 @@
 //! The memory budget for reading uploaded files (ADR 0126).
 //!
-//! A small file can expand a hundredfold. A node therefore reads one file at a time, and keeps the results of only a few. Each reader
-//! has to bound its own memory; `docs/reference/limits.md` has the figures.
+//! A small file can expand a hundredfold. A node therefore reads one file at a time, and keeps the results of only a
+//! few. Each reader has to bound its own memory; `docs/reference/limits.md` has the figures.
 
 use api_types::problem::Problem;
 

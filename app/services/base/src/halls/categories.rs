@@ -1,4 +1,5 @@
-//! Categories as people name them, and the sections that belong to them. An event without a hall plan has sections only.
+//! Categories as people name them, and the sections that belong to them. An event without a hall plan has sections
+//! only.
 
 use std::collections::BTreeSet;
 

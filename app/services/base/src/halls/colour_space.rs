@@ -100,7 +100,8 @@ fn embedded_profile(decoder: &mut dyn ImageDecoder) -> Result<Option<ColorProfil
     }
 }
 
-/// A PNG file has four ways to state its colour space. The first one that it uses applies: `cICP`, `iCCP`, `sRGB`, or `gAMA` and `cHRM`.
+/// A PNG file has four ways to state its colour space. The first one that it uses applies: `cICP`, `iCCP`, `sRGB`, or
+/// `gAMA` and `cHRM`.
 fn png_profile(file: &[u8], decoder: &mut dyn ImageDecoder) -> Result<Option<ColorProfile>, ColourError> {
     let mut chunks = png::Decoder::new(Cursor::new(file));
     chunks.set_ignore_text_chunk(true);

@@ -1,7 +1,8 @@
 //! Reading of hall plans and pictures.
 //!
-//! Files are read asynchronously. Code that cannot wait uses `Context::loaded_document`, and relies on pins: every node pins
-//! [`Catalogue::resident_documents`](catalogue::Catalogue::resident_documents), and an open archive pins its hall plan.
+//! Files are read asynchronously. Code that cannot wait uses `Context::loaded_document`, and relies on pins: every node
+//! pins [`Catalogue::resident_documents`](catalogue::Catalogue::resident_documents), and an open archive pins its hall
+//! plan.
 
 use api_types::problem::Problem;
 use bytes::Bytes;
@@ -31,7 +32,8 @@ impl SaleContext {
 }
 
 impl Context {
-    /// A hall plan or a picture, from memory, the disk or another node. `None` if the local catalogue has no such document.
+    /// A hall plan or a picture, from memory, the disk or another node. `None` if the local catalogue has no such
+    /// document.
     ///
     /// # Errors
     /// `NOT_READY` if no reachable node has its file.

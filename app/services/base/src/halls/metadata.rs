@@ -1,7 +1,7 @@
 //! Removal of metadata from a picture's file, such as the location in Exif or XMP data.
 //!
-//! Only the parts that are known to describe pixels, colours or an animation are kept, unchanged. Nothing is decoded, so no quality is lost,
-//! and a picture that an earlier release has stored can be cleaned for each response.
+//! Only the parts that are known to describe pixels, colours or an animation are kept, unchanged. Nothing is decoded,
+//! so no quality is lost, and a picture that an earlier release has stored can be cleaned for each response.
 
 use bytes::Bytes;
 use image::metadata::Orientation;

@@ -1,6 +1,7 @@
 //! Read access to hall plans and pictures: documents that organizers upload and events refer to.
 //!
-//! A document never changes, so its address can be cached for ever. Routes that read one are public, as the shop's pages are.
+//! A document never changes, so its address can be cached for ever. Routes that read one are public, as the shop's
+//! pages are.
 
 mod categories;
 mod colour_space;

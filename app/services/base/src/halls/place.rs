@@ -134,7 +134,8 @@ impl<'a> Places<'a> {
         self.hall.as_ref()?.find_way(seat)
     }
 
-    /// Number of a section's price zone, from 0 for the best: its category, or the rank of its price. Each area has one of its own after these.
+    /// Number of a section's price zone, from 0 for the best: its category, or the rank of its price. Each area has one
+    /// of its own after these.
     pub fn zone(&self, section: SectionNo) -> u8 {
         if let Some(section) = self.section(section) {
             return section.category;

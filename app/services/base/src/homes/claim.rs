@@ -110,7 +110,8 @@ impl SaleContext {
         plan.shards().into_iter().map(|shard| self.read(shard, count)).sum()
     }
 
-    /// Lets a shard count tickets of a buyer or a card: it becomes their home, or learns which one is. Returns the home.
+    /// Lets a shard count tickets of a buyer or a card: it becomes their home, or learns which one is. Returns the
+    /// home.
     pub async fn introduce(&self, plan: &EventPlan, claimant: Claimant, shard: ShardId) -> Result<ShardId, Problem> {
         if !plan.is_spread() {
             return Ok(shard);

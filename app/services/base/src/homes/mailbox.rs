@@ -11,11 +11,12 @@ use crate::identity::Caller;
 use crate::{SaleContext, rejections};
 
 impl SaleContext {
-    /// Gives an account with a +tag the home of its mailbox, which is `wanted` if neither had one, and links the two. Returns the home;
-    /// `None` for any other account, and at an event that counts accounts.
+    /// Gives an account with a +tag the home of its mailbox, which is `wanted` if neither had one, and links the two.
+    /// Returns the home; `None` for any other account, and at an event that counts accounts.
     ///
     /// # Errors
-    /// The purchase limit's error if no shard can count both: the account has its home elsewhere, or the mailbox has too many accounts.
+    /// The purchase limit's error if no shard can count both: the account has its home elsewhere, or the mailbox has
+    /// too many accounts.
     pub async fn link_mailbox(
         &self,
         plan: &EventPlan,

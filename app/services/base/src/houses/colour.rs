@@ -1,5 +1,5 @@
-//! The colour of a house. It fills surfaces with text on them, and never colours text or a button, so that no colour can make a
-//! page unreadable, in light or dark.
+//! The colour of a house. It fills surfaces with text on them, and never colours text or a button, so that no colour
+//! can make a page unreadable, in light or dark.
 
 use std::fmt;
 
@@ -18,7 +18,8 @@ impl Colour {
     /// The header of pages whose house has no colour: `--accent` in `shop.css`.
     pub const HEADER: Self = Self([0xf4, 0xb3, 0xc2]);
 
-    /// Below this contrast a logo is hard to see. Many colours of logos, such as orange on white, miss the 3 that WCAG asks of icons.
+    /// Below this contrast a logo is hard to see. Many colours of logos, such as orange on white, miss the 3 that WCAG
+    /// asks of icons.
     const LOGO_CONTRAST_MIN: f64 = 2.0;
 
     /// Reads `#1b5e7a`, also with capital letters, without `#`, or as short as `#1be`.

@@ -1,5 +1,5 @@
-//! The part of the shop that a house's domain shows (ADR 0141). `None` in place of a house stands for the operator's domain, which
-//! shows everything.
+//! The part of the shop that a house's domain shows (ADR 0141). `None` in place of a house stands for the operator's
+//! domain, which shows everything.
 
 use std::sync::Arc;
 

@@ -1,7 +1,7 @@
 //! Visibility of a logo on light and dark backgrounds, and its preparation for paper and wallets.
 //!
-//! A logo with transparent parts is as visible as its outline. Where that has too little contrast, the logo gets a backing
-//! ([`Colour::backing_on`]).
+//! A logo with transparent parts is as visible as its outline. Where that has too little contrast, the logo gets a
+//! backing ([`Colour::backing_on`]).
 
 use std::io::Cursor;
 use std::sync::Arc;
@@ -66,7 +66,8 @@ fn at_most(image: &DynamicImage, [width, height]: [u32; 2], filter: FilterType) 
     }
 }
 
-/// The median of the pixels beside transparent ones. Lettering has the longest outline, so it counts more than a solid symbol.
+/// The median of the pixels beside transparent ones. Lettering has the longest outline, so it counts more than a solid
+/// symbol.
 fn outline(image: &DynamicImage, colours: &ColourSpace) -> Option<Colour> {
     let image = colours.convert(at_most(image, [MEASURED_SIDE_MAX; 2], FilterType::Nearest));
     let is_clear = |(x, y): (u32, u32)| {

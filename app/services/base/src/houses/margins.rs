@@ -1,4 +1,5 @@
-//! Removal of a logo's empty margins. Design programs export the whole canvas, on which a logo would be shown far too small.
+//! Removal of a logo's empty margins. Design programs export the whole canvas, on which a logo would be shown far too
+//! small.
 //!
 //! A margin is transparent or white. One of another colour is part of the logo.
 

@@ -11,7 +11,8 @@ use people::secrets::PeopleSecrets;
 
 use crate::config::ApiConfig;
 
-/// A session's token carries these, because a front cannot read the profile. The default is that of a caller without an address.
+/// A session's token carries these, because a front cannot read the profile. The default is that of a caller without an
+/// address.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct AddressKeys {
     /// The id of the address without its +tag; `None` if that is the account's id.

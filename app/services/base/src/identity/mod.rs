@@ -1,6 +1,6 @@
 //! Authentication. People send the token of a session of this cluster ([`session_token`]), or a bearer token of the
-//! operator's identity provider ([`jwt`]); the ledger stores no more of them than a [`BuyerId`]. Programs of organizers,
-//! operators and gates may send an API key of the cluster instead ([`key`]).
+//! operator's identity provider ([`jwt`]); the ledger stores no more of them than a [`BuyerId`]. Programs of
+//! organizers, operators and gates may send an API key of the cluster instead ([`key`]).
 
 mod address_keys;
 mod cache;

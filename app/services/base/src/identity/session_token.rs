@@ -72,7 +72,8 @@ impl SessionTokens {
         Self::sign_with(&self.mac_key, claims)
     }
 
-    /// A token that no other cluster of the lineage accepts. A restored shop may be a test copy, which must not open the real one.
+    /// A token that no other cluster of the lineage accepts. A restored shop may be a test copy, which must not open
+    /// the real one.
     pub fn sign_for_this_cluster(&self, claims: &SessionClaims) -> String {
         Self::sign_with(&self.cluster_key, claims)
     }

@@ -165,8 +165,8 @@ impl ShortCode {
         Some(Self(bytes))
     }
 
-    /// The code that people have typed, or what stands for the code of another system. There, letter case, spaces and dashes do not
-    /// matter either.
+    /// The code that people have typed, or what stands for the code of another system. There, letter case, spaces and
+    /// dashes do not matter either.
     pub fn read(text: &str) -> Self {
         let text = text.trim();
         Self::parse(text).unwrap_or_else(|| {
@@ -180,8 +180,8 @@ impl ShortCode {
         })
     }
 
-    /// The same retail barcode with other numbers of leading zeros. UPC-A has 12 digits, EAN-13 has 13 and GTIN-14 has 14, and readers
-    /// add or drop zeros to convert between them. Empty for other texts.
+    /// The same retail barcode with other numbers of leading zeros. UPC-A has 12 digits, EAN-13 has 13 and GTIN-14 has
+    /// 14, and readers add or drop zeros to convert between them. Empty for other texts.
     pub fn other_lengths(text: &str) -> Vec<Self> {
         let others = Self::other_spellings(text);
         others.iter().map(|other| Self::read(other)).collect()
@@ -208,7 +208,8 @@ impl ShortCode {
         std::array::from_fn(|at| hash[at])
     }
 
-    /// Leads from a signed code to the row of its ticket, if that has another [`Self::hash`]. Never used for typed codes.
+    /// Leads from a signed code to the row of its ticket, if that has another [`Self::hash`]. Never used for typed
+    /// codes.
     pub fn link(self) -> [u8; 8] {
         let hash = Sha256::new().chain_update(b"usher gate link 1");
         let hash = hash.chain_update(self.0).finalize();

@@ -1,10 +1,11 @@
 //! Code ids: the keyed ids by which codes name their tickets (ADR 0078).
 //!
-//! A ticket's typed code and its entry in the scanners' list follow from the id in its QR code. Ticket ids are no secrets, so the
-//! QR code contains the ticket's id and revision in encrypted form (P11). Scanners treat it as an id and need no key.
+//! A ticket's typed code and its entry in the scanners' list follow from the id in its QR code. Ticket ids are no
+//! secrets, so the QR code contains the ticket's id and revision in encrypted form (P11). Scanners treat it as an id
+//! and need no key.
 //!
-//! The cipher is a Feistel network over the 110 free bits of the UUID. The shard stays readable, and the UUID's version tells a code
-//! id (4) from a ticket id (8).
+//! The cipher is a Feistel network over the 110 free bits of the UUID. The shard stays readable, and the UUID's version
+//! tells a code id (4) from a ticket id (8).
 
 use ledger::TicketId;
 use sha2::{Digest, Sha256};

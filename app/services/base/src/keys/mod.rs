@@ -1,4 +1,5 @@
-//! Codes and tokens that a node signs, and that are verified without a replica: of tickets, queue entries and wallet passes.
+//! Codes and tokens that a node signs, and that are verified without a replica: of tickets, queue entries and wallet
+//! passes.
 
 pub mod code;
 pub mod code_id;

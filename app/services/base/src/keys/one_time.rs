@@ -1,8 +1,10 @@
-//! Rotating digits behind the ticket codes of some events. They change every 30 seconds, so a screenshot soon becomes invalid.
+//! Rotating digits behind the ticket codes of some events. They change every 30 seconds, so a screenshot soon becomes
+//! invalid.
 //!
-//! They are one-time passwords by time (RFC 6238). On paper there are those of RFC 4226 for the number 0, which no clock shows any more.
-//! The secret of a ticket follows from the key of its event and from its short code, and so changes with every new code. Servers,
-//! relays and the phones of stewards have the key, so they need no list to check the digits. `docs/integrators/ticket-codes.md` describes all of it.
+//! They are one-time passwords by time (RFC 6238). On paper there are those of RFC 4226 for the number 0, which no
+//! clock shows any more. The secret of a ticket follows from the key of its event and from its short code, and so
+//! changes with every new code. Servers, relays and the phones of stewards have the key, so they need no list to check
+//! the digits. `docs/integrators/ticket-codes.md` describes all of it.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;

@@ -1,7 +1,7 @@
 //! Authentication tokens in Apple Wallet passes, with which a device proves that it has a ticket.
 //!
-//! The token belongs to a revision of the ticket's code. When the ticket gets another code, because the old one was copied, phones with
-//! the old token learn that, and never the new code.
+//! The token belongs to a revision of the ticket's code. When the ticket gets another code, because the old one was
+//! copied, phones with the old token learn that, and never the new code.
 
 use api_types::problem::{Code, Problem};
 use catalogue::text;

@@ -1,10 +1,12 @@
 //! Queue tokens identify a buyer's entry in a waiting room and are verified without a look-up.
 //!
-//! The bytes are kind (1), key id (1), event (16), buyer (16), entry (8), time of joining (8), the group's tag (16, if there is one) and the
-//! HMAC-SHA256 of all these (32), base64url. A token is bound to event and buyer, so another buyer cannot
-//! hold seats with it. Anyone can get an unverified token for any address, so such a token hides the buyer's id.
+//! The bytes are kind (1), key id (1), event (16), buyer (16), entry (8), time of joining (8), the group's tag (16, if
+//! there is one) and the HMAC-SHA256 of all these (32), base64url. A token is bound to event and buyer, so another
+//! buyer cannot hold seats with it. Anyone can get an unverified token for any address, so such a token hides the
+//! buyer's id.
 //!
-//! A token outlives a restore or a repair that loses its entry. Its reader has to ask the waiting room (`RoomView::has_lost`).
+//! A token outlives a restore or a repair that loses its entry. Its reader has to ask the waiting room
+//! (`RoomView::has_lost`).
 
 use api_types::problem::{Code, Problem};
 use base64::Engine;
@@ -116,7 +118,8 @@ impl QueueTokens {
     }
 }
 
-/// An entry belongs to one buyer, so no mask hides two ids. Its number includes the mark, because a rollback frees indexes.
+/// An entry belongs to one buyer, so no mask hides two ids. Its number includes the mark, because a rollback frees
+/// indexes.
 fn buyer_mask(mac: &Hmac<Sha256>, kind: u8, event: EventId, entry: Entry) -> u128 {
     if kind == VERIFIED {
         return 0;

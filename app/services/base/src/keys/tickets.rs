@@ -35,9 +35,9 @@ pub struct TicketPayload {
     pub o: String,
     /// Id of the event.
     pub e: String,
-    /// The place as people read it. With a hall plan it is what is painted there, as in `Stalls F 12`; without one, the id of
-    /// the seat. In a standing section it is the section's name. The ticket's type follows after a comma, if the event has
-    /// types.
+    /// The place as people read it. With a hall plan it is what is painted there, as in `Stalls F 12`; without one, the
+    /// id of the seat. In a standing section it is the section's name. The ticket's type follows after a comma, if the
+    /// event has types.
     pub s: String,
     /// Id of the key that signed the token.
     pub k: String,

@@ -11,8 +11,8 @@ use crate::Context;
 const STORE_TIME_OFFSET_MS_MAX: u64 = 60_000;
 
 impl Context {
-    /// Reads an address that a person has typed, and to which emails will be sent. An address that SMTP cannot carry is accepted
-    /// only if an account has it, because a lenient mail server may deliver to it.
+    /// Reads an address that a person has typed, and to which emails will be sent. An address that SMTP cannot carry is
+    /// accepted only if an account has it, because a lenient mail server may deliver to it.
     ///
     /// # Errors
     /// Why the text is not such an address.
@@ -27,8 +27,8 @@ impl Context {
         Ok(address)
     }
 
-    /// The expiry of an email that is queued now, and is worth sending for `ms`. The people's store deletes emails by the time of
-    /// its log, so the expiry counts from that time, and not from this node's clock.
+    /// The expiry of an email that is queued now, and is worth sending for `ms`. The people's store deletes emails by
+    /// the time of its log, so the expiry counts from that time, and not from this node's clock.
     ///
     /// # Errors
     /// The log cannot be written.

@@ -87,8 +87,8 @@ impl Context {
         })
     }
 
-    /// A buyer or ticket holder as an order shows them, to its house and on its documents: what a clerk has entered for this order, or
-    /// else the person's own profile. `None` if there is no address.
+    /// A buyer or ticket holder as an order shows them, to its house and on its documents: what a clerk has entered for
+    /// this order, or else the person's own profile. `None` if there is no address.
     ///
     /// # Errors
     /// As [`Self::open_profile`].

@@ -19,8 +19,8 @@ impl Context {
         Some(HouseId(self.any_event(event)?.organizer()))
     }
 
-    /// A key of one event counts for its house, and a member for the house that they have chosen or else for their first one.
-    /// Other staff count as a house each.
+    /// A key of one event counts for its house, and a member for the house that they have chosen or else for their
+    /// first one. Other staff count as a house each.
     pub fn tenant_of(&self, caller: &Caller, chosen: ChosenHouse) -> Tenant {
         if caller.role == Role::Buyer {
             return Tenant::of_buyer(caller.person);
@@ -94,8 +94,8 @@ impl Context {
         outcome.map_err(|why| rejections::people(why, self.backend.now()))
     }
 
-    /// Frees the house's shares of what was stored for orders of `person` that can never be paid. A failure only leaves the records
-    /// where they are, so it does not fail the request.
+    /// Frees the house's shares of what was stored for orders of `person` that can never be paid. A failure only leaves
+    /// the records where they are, so it does not fail the request.
     pub async fn forget_orders(&self, person: BuyerId, orders: Vec<OrderId>) {
         if orders.is_empty() {
             return;

@@ -1,7 +1,8 @@
 //! Earlier values that issued documents still state (ADR 0055).
 //!
-//! A change keeps the value that it replaces, with the time of the change, and a document takes the value of its own time. Documents
-//! are dated to the second, and count as issued at its end. Two waits order a document and a change within one second:
+//! A change keeps the value that it replaces, with the time of the change, and a document takes the value of its own
+//! time. Documents are dated to the second, and count as issued at its end. Two waits order a document and a change
+//! within one second:
 //!
 //! - A document is written only after its second is over, so no later change can count as earlier.
 //! - A change waits for the end of its second, so documents from before it do not count as later.
@@ -21,7 +22,8 @@ pub const PRESENT: Timestamp = Timestamp(u64::MAX);
 /// Allowance for the difference between the clocks of two nodes, and for the commit of a change.
 const MARGIN_MS: u64 = 250;
 
-/// Replaced values, the oldest first, each with the last time at which it applied, in ms since the Unix epoch. It is stored as JSON.
+/// Replaced values, the oldest first, each with the last time at which it applied, in ms since the Unix epoch. It is
+/// stored as JSON.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Superseded<T>(Vec<(u64, T)>);
 
@@ -68,8 +70,8 @@ impl Context {
         end.max(self.backend.now())
     }
 
-    /// Waits until no change can reach a document any more. The local replica of the system group has to be current before the call,
-    /// and is current after it.
+    /// Waits until no change can reach a document any more. The local replica of the system group has to be current
+    /// before the call, and is current after it.
     pub async fn wait_until_fixed(&self, issued_at: Timestamp) -> Result<(), Problem> {
         let fixed_at = stated_time(issued_at).plus_ms(MARGIN_MS);
         // A clock that has jumped can date a document far ahead.

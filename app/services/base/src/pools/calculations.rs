@@ -1,7 +1,8 @@
-//! Long calculations that any client can request: searches, routes through halls, exports of plans, the reading of files.
+//! Long calculations that any client can request: searches, routes through halls, exports of plans, the reading of
+//! files.
 //!
-//! They run on threads of their own, a few at a time, so that the rest of the machine is left for holds and payments. Their pool
-//! lets houses and callers take turns, so one that asks for many does not keep the others out.
+//! They run on threads of their own, a few at a time, so that the rest of the machine is left for holds and payments.
+//! Their pool lets houses and callers take turns, so one that asks for many does not keep the others out.
 
 use api_types::problem::{Code, Problem};
 

@@ -1,8 +1,9 @@
 //! A resource of a node that is counted in units, such as threads or bytes, and divided among tenants.
 //!
-//! A house can take seven eighths of what the other houses have left, and a caller seven eighths of what the others have left of
-//! their house's share. The same rule divides the places of those who wait. The next to be served is the house that holds least, and
-//! among equals the one that has waited longest; within the house, callers take turns in the same way.
+//! A house can take seven eighths of what the other houses have left, and a caller seven eighths of what the others
+//! have left of their house's share. The same rule divides the places of those who wait. The next to be served is the
+//! house that holds least, and among equals the one that has waited longest; within the house, callers take turns in
+//! the same way.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -271,7 +272,8 @@ impl State {
     }
 }
 
-/// Whether a claim is within the shares of its house and its caller, if the pool, the house and the caller use this much.
+/// Whether a claim is within the shares of its house and its caller, if the pool, the house and the caller use this
+/// much.
 fn fits([size, house_max]: [usize; 2], [total, house, member]: [usize; 3], claim: RequestedUnits) -> bool {
     let share = |size: usize, others| {
         let available = size.saturating_sub(others);

@@ -1,4 +1,5 @@
-//! Names of sources. Visitors choose the text, so a name is short, is no formula, and leaves out what looks like personal data.
+//! Names of sources. Visitors choose the text, so a name is short, is no formula, and leaves out what looks like
+//! personal data.
 
 use ledger::SourceId;
 use ledger::limits::SOURCE_NAME_BYTES_MAX;
@@ -20,7 +21,8 @@ const CHECKSUM_LETTERS: usize = 5;
 
 const _: () = assert!(PARTS_MAX * (NAME_PART_BYTES_MAX + 1) <= SOURCE_NAME_BYTES_MAX);
 
-/// Up to three parts between slashes. A part has lower-case letters, digits, `-`, `_` and `.`, and begins and ends with a letter or digit.
+/// Up to three parts between slashes. A part has lower-case letters, digits, `-`, `_` and `.`, and begins and ends with
+/// a letter or digit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SourceName(String);
 
@@ -30,7 +32,8 @@ impl SourceName {
         Self::of_parts(text.splitn(PARTS_MAX, '/'))
     }
 
-    /// `None` if all parts are blank. Parts that are no names are left out; without any other, the name is [`OTHER_SOURCE`].
+    /// `None` if all parts are blank. Parts that are no names are left out; without any other, the name is
+    /// [`OTHER_SOURCE`].
     pub fn of_parts<'a>(parts: impl IntoIterator<Item = &'a str>) -> Option<Self> {
         let parts = parts.into_iter().take(PARTS_MAX);
         let mut parts = parts.filter(|it| !it.trim().is_empty()).peekable();
@@ -96,7 +99,8 @@ fn cut(name: &str, bytes_max: usize) -> &str {
     name[..end.unwrap_or(0)].trim_end_matches(SEPARATORS)
 }
 
-/// Shortens a name, and drops its numbers except for a date. A checksum keeps campaigns apart that differ only in what is dropped.
+/// Shortens a name, and drops its numbers except for a date. A checksum keeps campaigns apart that differ only in what
+/// is dropped.
 fn with_checksum(name: &str) -> String {
     let words: Vec<&str> = name.split(SEPARATORS).filter(|it| !it.is_empty()).collect();
     let mut spans = words.windows(3).chain(words.windows(1));

@@ -1,7 +1,8 @@
-//! Visits by source. A node adds them up in memory, within the same limits as the ledger, and reports them in intervals.
+//! Visits by source. A node adds them up in memory, within the same limits as the ledger, and reports them in
+//! intervals.
 //!
-//! A crash loses the visits since the last report, and so does a report whose outcome is unknown. Orders store their own source, so they
-//! lose only its name, until the next visit or order names it again.
+//! A crash loses the visits since the last report, and so does a report whose outcome is unknown. Orders store their
+//! own source, so they lose only its name, until the next visit or order names it again.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -33,7 +34,8 @@ impl SaleContext {
         self.add_visits(record, source, false);
     }
 
-    /// The value for a new order. The name is reported too, because its visit may have been counted for another event, or not at all.
+    /// The value for a new order. The name is reported too, because its visit may have been counted for another event,
+    /// or not at all.
     pub fn source_of_order(&self, record: &EventRecord, source: &SourceName) -> SourceId {
         self.add_visits(record, source, true);
         source.id()
@@ -53,7 +55,8 @@ impl SaleContext {
         source.add_to(counts.entry(record.plan.event).or_default());
     }
 
-    /// Proposes one command for each event that has had visits. Those that were certainly not applied wait for the next report.
+    /// Proposes one command for each event that has had visits. Those that were certainly not applied wait for the next
+    /// report.
     pub async fn report_visits(&self) {
         let counts = std::mem::take(&mut *lock(&self.unreported_visits));
         let report = |(event, sources)| self.report_event(event, sources);
@@ -91,7 +94,8 @@ impl SaleContext {
 }
 
 impl Context {
-    /// The sources of an event that have a name: the reported ones, this node's own, and the tracking links of its house.
+    /// The sources of an event that have a name: the reported ones, this node's own, and the tracking links of its
+    /// house.
     pub fn sources(&self, record: &EventRecord) -> Result<Vec<SourceVisits>, Problem> {
         let event = record.plan.event;
         let shard = record.plan.first_shard();

@@ -1,6 +1,7 @@
 //! Proof of work or a CAPTCHA for sign-in codes, required only while unusually many are requested.
 //!
-//! A fixed limit would let an attacker lock others out, by using up the codes of an email address or of a shared network.
+//! A fixed limit would let an attacker lock others out, by using up the codes of an email address or of a shared
+//! network.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -11,19 +12,20 @@ use people::limits::CODES_PER_PERSON_MAX;
 
 use crate::queue::{ChallengeResponse, Challenges, Subject, human_check};
 
-/// Sign-in codes that one client may request within ten minutes without a challenge. It is enough for a school class on one network.
+/// Sign-in codes that one client may request within ten minutes without a challenge. It is enough for a school class on
+/// one network.
 const FREE_PER_CLIENT: u32 = 40;
 
-/// The number of queued emails with sign-in codes that counts as normal. From this queue length on, a request for a code has to solve a
-/// challenge (proof of work or CAPTCHA).
+/// The number of queued emails with sign-in codes that counts as normal. From this queue length on, a request for a
+/// code has to solve a challenge (proof of work or CAPTCHA).
 const FREE_WAITING: usize = 300;
 
-/// Limits the reuse of a solved challenge (proof of work or CAPTCHA). The solution becomes invalid once more than this many further sign-in
-/// codes have been sent to the same email address.
+/// Limits the reuse of a solved challenge (proof of work or CAPTCHA). The solution becomes invalid once more than this
+/// many further sign-in codes have been sent to the same email address.
 const SENT_MEANWHILE_MAX: usize = 3;
 
-/// Checks whether a request for a sign-in code needs a challenge, and verifies its solution. `by_client` is the number of the client's
-/// codes within ten minutes.
+/// Checks whether a request for a sign-in code needs a challenge, and verifies its solution. `by_client` is the number
+/// of the client's codes within ten minutes.
 ///
 /// # Errors
 /// `CHALLENGE_REQUIRED` or `CHALLENGE_INVALID`, with a new challenge.

@@ -20,11 +20,11 @@ use crate::brand::{Brand, Letterhead, house_at};
 use crate::email::{Block, Button, Code, Email};
 use crate::texts::{CodeMailTexts, OrderMailTexts};
 
-/// Writes the email with a sign-in code to the address in `profile`. The email's link signs the recipient in, and then opens the path
-/// `return_to`.
+/// Writes the email with a sign-in code to the address in `profile`. The email's link signs the recipient in, and then
+/// opens the path `return_to`.
 ///
-/// The email names the domain at which the code is valid. This protects against phishing: a house's website could otherwise trick the
-/// recipient into entering a code that is valid at the operator's domain.
+/// The email names the domain at which the code is valid. This protects against phishing: a house's website could
+/// otherwise trick the recipient into entering a code that is valid at the operator's domain.
 fn message(
     context: &Context,
     domain: Option<&Domain>,
@@ -93,8 +93,9 @@ fn message(
 
 /// Encrypts the data that is stored with a queued sign-in email ([`Mail::code`]).
 ///
-/// The data is `return_to`, the path to open after the sign-in. If the code is for a house's own domain, the house's id and the domain's
-/// URL precede the path. The URL is stored because the node that sends the email may have different settings.
+/// The data is `return_to`, the path to open after the sign-in. If the code is for a house's own domain, the house's id
+/// and the domain's URL precede the path. The URL is stored because the node that sends the email may have different
+/// settings.
 pub(super) fn content(context: &Context, domain: Option<&Domain>, return_to: Option<&str>) -> Bytes {
     let path = return_to.unwrap_or_default();
     let plain = match domain {
@@ -106,8 +107,8 @@ pub(super) fn content(context: &Context, domain: Option<&Domain>, return_to: Opt
     secrets.seal(Purpose::Mail, context.random_bytes(), plain.as_bytes())
 }
 
-/// Decrypts the data that [`content`] has stored with a queued sign-in email: the house's domain, if any, and the path to open after the
-/// sign-in. Returns `None` if the data is unreadable.
+/// Decrypts the data that [`content`] has stored with a queued sign-in email: the house's domain, if any, and the path
+/// to open after the sign-in. Returns `None` if the data is unreadable.
 fn read_content(context: &Context, content: &[u8]) -> Option<(Option<Domain>, String)> {
     if content.is_empty() {
         return Some((None, String::new()));

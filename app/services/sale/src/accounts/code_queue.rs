@@ -1,5 +1,5 @@
-//! The queues of emails with sign-in codes, one for each priority (ADR 0134). This module estimates their sending rate and waiting time,
-//! and supplies the queued emails to the mail worker.
+//! The queues of emails with sign-in codes, one for each priority (ADR 0134). This module estimates their sending rate
+//! and waiting time, and supplies the queued emails to the mail worker.
 
 use api_types::problem::{Code, Problem};
 use base::Context;
@@ -13,29 +13,30 @@ use people::limits::{CODE_DELIVERY_MS, CODE_MS};
 
 use super::code_mail;
 
-/// The longest acceptable wait, in seconds, for the email with a sign-in code. A request for a code is refused if the estimated wait is
-/// longer.
+/// The longest acceptable wait, in seconds, for the email with a sign-in code. A request for a code is refused if the
+/// estimated wait is longer.
 ///
-/// The estimate assumes that sign-in emails get the whole sending capacity. Under full load they get only 4/9 of it, because other emails
-/// are sent too. The limit is therefore 4/9 of the nine minutes within which a code has to be sent.
+/// The estimate assumes that sign-in emails get the whole sending capacity. Under full load they get only 4/9 of it,
+/// because other emails are sent too. The limit is therefore 4/9 of the nine minutes within which a code has to be
+/// sent.
 const WAIT_S_MAX: u32 = ((CODE_MS - CODE_DELIVERY_MS) / 1_000 * 4 / 9) as u32;
 
-/// Limits how much of a busy queue of sign-in emails one client may fill. Once the queue is half full, a client may request at most 1/20 of
-/// the emails that fit into the other half.
+/// Limits how much of a busy queue of sign-in emails one client may fill. Once the queue is half full, a client may
+/// request at most 1/20 of the emails that fit into the other half.
 ///
-/// The share is kept small because the limit is not exact. Each core node counts a client's requests separately, and a node's counters can
-/// be reset.
+/// The share is kept small because the limit is not exact. Each core node counts a client's requests separately, and a
+/// node's counters can be reset.
 const CLIENT_SHARES: f64 = 20.0;
 
-/// Limits how many sign-in emails of one priority may wait for a retry after the mail server has refused them. The limit is the number of
-/// emails that can be sent in this many seconds.
+/// Limits how many sign-in emails of one priority may wait for a retry after the mail server has refused them. The
+/// limit is the number of emails that can be sent in this many seconds.
 ///
-/// Emails that wait for a retry count towards the estimated wait for a new code. Without this limit, many refused emails would make the
-/// queue look full and block all sign-ins.
+/// Emails that wait for a retry count towards the estimated wait for a new code. Without this limit, many refused
+/// emails would make the queue look full and block all sign-ins.
 const REFUSED_WAIT_S_MAX: u32 = WAIT_S_MAX / 4;
 
-/// How many sign-in codes per second the cluster can send while it sends no other email. The rate follows from the settings and the
-/// measured time per email. Without a mail server, the default settings are used.
+/// How many sign-in codes per second the cluster can send while it sends no other email. The rate follows from the
+/// settings and the measured time per email. Without a mail server, the default settings are used.
 pub fn codes_per_second(context: &Context) -> f64 {
     let mail_ms = read_people(&*context.backend, |people, _| people.mail_time_ms());
     let limits = context.config.mail_limits.unwrap_or_default();
@@ -70,14 +71,15 @@ pub(super) fn check_wait(wait_s: u32) -> Result<(), Problem> {
     Err(problem.with("email_wait_s", wait_s))
 }
 
-/// The number of sign-in codes that one client may request within ten minutes while the queue of sign-in emails is more than half full.
-/// Returns `None` if the queue is at most half full, because this limit does not apply then.
+/// The number of sign-in codes that one client may request within ten minutes while the queue of sign-in emails is more
+/// than half full. Returns `None` if the queue is at most half full, because this limit does not apply then.
 pub(super) fn client_share(context: &Context, wait_s: u32) -> Option<u32> {
     let half_s = WAIT_S_MAX / 2;
     (wait_s > half_s).then(|| (codes_per_second(context) * f64::from(half_s) / CLIENT_SHARES).ceil() as u32)
 }
 
-/// The queued emails with sign-in codes of one priority, oldest first. An email's text is only generated when the email is sent.
+/// The queued emails with sign-in codes of one priority, oldest first. An email's text is only generated when the email
+/// is sent.
 pub struct CodeMails<const IS_LAST: bool> {
     pub context: Context,
 }

@@ -25,8 +25,8 @@ const RETURN_TO_BYTES_MAX: usize = 1_000;
 /// The client that requests a sign-in code.
 pub struct Requester<'a> {
     pub client: Option<AddressBlock>,
-    /// The house's own domain name at which the sign-in code was requested. The code is valid only there. `None` stands for the domain name
-    /// of the operator's shared shop.
+    /// The house's own domain name at which the sign-in code was requested. The code is valid only there. `None` stands
+    /// for the domain name of the operator's shared shop.
     pub domain: Option<&'a Domain>,
     pub response: ChallengeResponse<'a>,
 }
@@ -34,19 +34,19 @@ pub struct Requester<'a> {
 /// A step in applying a client's limits of sign-in codes.
 #[derive(Clone, Copy)]
 pub enum CodeCount {
-    /// Checks the next code without counting it. A request that gets only a challenge sends no email, and must not use up the codes of
-    /// others at its address.
+    /// Checks the next code without counting it. A request that gets only a challenge sends no email, and must not use
+    /// up the codes of others at its address.
     Check,
     Add,
     /// Counts a code that enters a busy queue of emails, of which a client gets this share.
     AddToBusyQueue(u32),
 }
 
-/// Sends a sign-in code by email. The result does not reveal whether the email address has an account, except for an address that SMTP
-/// cannot deliver to ([`Context::recipient`]).
+/// Sends a sign-in code by email. The result does not reveal whether the email address has an account, except for an
+/// address that SMTP cannot deliver to ([`Context::recipient`]).
 ///
-/// The callback `count_request` applies the client's rate limit, and returns the number of this code among the client's within ten
-/// minutes. It is not called if the request repeats an earlier idempotency key (`key`).
+/// The callback `count_request` applies the client's rate limit, and returns the number of this code among the client's
+/// within ten minutes. It is not called if the request repeats an earlier idempotency key (`key`).
 ///
 /// # Errors
 /// `OVERLOADED` if the email would wait for more than four minutes.
@@ -135,8 +135,9 @@ pub fn stays_at_shop(path: &str) -> bool {
     path.starts_with('/') && !path.starts_with("//") && path.bytes().all(is_plain)
 }
 
-/// Derives the id of a sign-in from the person and the request's `Idempotency-Key`. While the sign-in code is valid, a repeated request
-/// gets the same id and causes no second email. Afterwards the key gives a new id, so that an old code never becomes valid again.
+/// Derives the id of a sign-in from the person and the request's `Idempotency-Key`. While the sign-in code is valid, a
+/// repeated request gets the same id and causes no second email. Afterwards the key gives a new id, so that an old code
+/// never becomes valid again.
 fn sign_in_of_key(context: &Context, person: BuyerId, key: &str) -> SignInId {
     let now = context.backend.now();
     let of_window = |window: u64| {
@@ -160,8 +161,8 @@ pub(super) fn known_sign_in(context: &Context, id: SignInId) -> Option<SignIn> {
     read_people(&*context.backend, |people, _| people.sign_in(id).cloned())
 }
 
-/// Returns two values that are stored with a new sign-in code: a keyed hash of the requester's network address, and the code's number of
-/// digits.
+/// Returns two values that are stored with a new sign-in code: a keyed hash of the requester's network address, and the
+/// code's number of digits.
 fn network_and_digits(context: &Context, person: BuyerId, client: Option<AddressBlock>) -> (u64, u8) {
     let network = client.map_or(0, |client| context.config.people.network(person, &client.to_string()));
     let digits = read_people(&*context.backend, |people, _| {

@@ -34,8 +34,8 @@ pub async fn change(context: &Context, caller: Caller, change: ProfileChange) ->
     view_for(context, &caller, &changed)
 }
 
-/// Checks a profile change that is requested at a house's own domain. There, a person may only add a missing name. Other changes require
-/// the operator's domain, because all houses share one profile.
+/// Checks a profile change that is requested at a house's own domain. There, a person may only add a missing name.
+/// Other changes require the operator's domain, because all houses share one profile.
 fn check_at_house(change: &ProfileChange, profile: &Profile) -> Result<(), Problem> {
     let names = change.name.as_deref().zip(profile.name.as_deref());
     let field = if names.is_some_and(|(new, known)| new.trim() != known) {

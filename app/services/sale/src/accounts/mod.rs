@@ -1,8 +1,8 @@
 //! Accounts: sign-in with emailed codes or passkeys, sessions, profiles, and consent to news.
 //!
-//! A signed-in person authenticates requests with a session token. A token is verified by its signature alone, and expires after
-//! [`TOKEN_MS`]. Only the renewal of a token checks that the session still exists. After a person signs out everywhere, their tokens
-//! therefore keep working for at most [`TOKEN_MS`].
+//! A signed-in person authenticates requests with a session token. A token is verified by its signature alone, and
+//! expires after [`TOKEN_MS`]. Only the renewal of a token checks that the session still exists. After a person signs
+//! out everywhere, their tokens therefore keep working for at most [`TOKEN_MS`].
 
 mod code_demand;
 pub mod code_link;

@@ -1,5 +1,5 @@
-//! Changes of a person's stored profile. When the name or the language changes, the old value is kept, so that receipts and other documents
-//! that were already issued stay the same (ADR 0055).
+//! Changes of a person's stored profile. When the name or the language changes, the old value is kept, so that receipts
+//! and other documents that were already issued stay the same (ADR 0055).
 
 use api_types::problem::{Code, Problem};
 use base::Context;
@@ -9,13 +9,15 @@ use ledger::BuyerId;
 use people::limits::CHANGED_PROFILE_BYTES_MAX;
 use people::{AccountKind, PeopleCommand, Person};
 
-/// Applies the callback `change` to a person's profile, and returns the updated account. The callback may be called twice.
+/// Applies the callback `change` to a person's profile, and returns the updated account. The callback may be called
+/// twice.
 ///
-/// Replacing the name or the language waits for the end of the current second, so that documents that were already issued in this second
-/// keep the old values.
+/// Replacing the name or the language waits for the end of the current second, so that documents that were already
+/// issued in this second keep the old values.
 ///
 /// # Errors
-/// The error of `change`; `PERSON_UNKNOWN`; `TRANSITION_ILLEGAL` if the profile's history of names and languages is full.
+/// The error of `change`; `PERSON_UNKNOWN`; `TRANSITION_ILLEGAL` if the profile's history of names and languages is
+/// full.
 pub(crate) async fn change_profile(
     context: &Context,
     id: BuyerId,
@@ -31,7 +33,8 @@ pub(crate) async fn change_profile(
     let mut person = context.current_person(id).await?;
     let (mut profile, mut replaced) = apply(&person)?;
     let mut until = context.backend.now();
-    // The checkout saves a first name just before the payment, and must not wait. Documents of the same second get that name.
+    // The checkout saves a first name just before the payment, and must not wait. Documents of the same second get that
+    // name.
     if replaced
         .as_ref()
         .is_some_and(|it| it.name.is_some() || it.language != profile.language)
@@ -61,11 +64,12 @@ pub(crate) async fn change_profile(
     })
 }
 
-/// Corrects the language of an account at its owner's first sign-in. A ticket transfer creates an account for a new recipient with the
-/// sender's language. This function replaces that language with the language in `own`, the profile from the sign-in. It also fills in a
-/// missing name.
+/// Corrects the language of an account at its owner's first sign-in. A ticket transfer creates an account for a new
+/// recipient with the sender's language. This function replaces that language with the language in `own`, the profile
+/// from the sign-in. It also fills in a missing name.
 ///
-/// Call this after the email address is verified and before the session starts. Once a session has started, the function changes nothing.
+/// Call this after the email address is verified and before the session starts. Once a session has started, the
+/// function changes nothing.
 pub(super) async fn adopt_language(context: &Context, person: BuyerId, own: &Profile) -> Result<(), Problem> {
     let unclaimed = read_people(&*context.backend, |people, _| {
         people.activity(person).filter(|it| it.kind == AccountKind::Unclaimed)?;

@@ -15,11 +15,12 @@ use people::{NewSession, PeopleCommand, PeopleRejection, StaffRole};
 use super::profile_change::adopt_language;
 use super::sessions::started_session;
 
-/// Starts a session for a person whose email address an identity provider has verified. The person gets the same account, orders and limits
-/// as with an emailed sign-in code.
+/// Starts a session for a person whose email address an identity provider has verified. The person gets the same
+/// account, orders and limits as with an emailed sign-in code.
 ///
 /// # Errors
-/// - `FORBIDDEN` if the provider has not verified an email address, or if neither the provider nor this cluster has granted `role`.
+/// - `FORBIDDEN` if the provider has not verified an email address, or if neither the provider nor this cluster has
+///   granted `role`.
 /// - `PASSKEY_REQUIRED` if passkeys protect `role` and the provider has not granted that role.
 pub async fn start_provider_session(
     context: &Context,

@@ -1,8 +1,8 @@
 //! The sign-in link of a restored shop, which sends no codes while it is closed (ADR 0010).
 //!
-//! The restored state is equal on all nodes, so the link is not part of it: a command that has the cluster's secret encrypts it. It has
-//! the form of the link in an email. It works only at the new cluster, only while the shop is closed, and once, which the audit log
-//! records.
+//! The restored state is equal on all nodes, so the link is not part of it: a command that has the cluster's secret
+//! encrypts it. It has the form of the link in an email. It works only at the new cluster, only while the shop is
+//! closed, and once, which the audit log records.
 
 use api_types::accounts::StartedSession;
 use api_types::problem::Problem;

@@ -27,8 +27,8 @@ use super::restore_link::RestoreLink;
 /// How long a token of a session is valid.
 pub const TOKEN_MS: u64 = 15 * 60_000;
 
-/// Starts a session with an emailed sign-in code. `house` is the house at whose domain the request arrived, or `None` at the operator's
-/// domain. A code that was issued for a different domain is treated as a wrong code.
+/// Starts a session with an emailed sign-in code. `house` is the house at whose domain the request arrived, or `None`
+/// at the operator's domain. A code that was issued for a different domain is treated as a wrong code.
 pub async fn start(
     context: &Context,
     house: Option<HouseId>,
@@ -90,8 +90,8 @@ pub async fn start(
     Ok(answer)
 }
 
-/// Issues a new token for a session. The session must have been started at the domain of `house`, or at the operator's domain if `house` is
-/// `None`.
+/// Issues a new token for a session. The session must have been started at the domain of `house`, or at the operator's
+/// domain if `house` is `None`.
 pub async fn renew(
     context: &Context,
     house: Option<HouseId>,
@@ -140,8 +140,8 @@ pub(super) fn staff_role(name: Option<&str>) -> Result<Option<StaffRole>, Proble
 
 /// Returns a prefix that makes a session's secret depend on the requested staff role; it is empty for a buyer.
 ///
-/// The secret is derived from this prefix and the sign-in's idempotency key or signature. Without the prefix, a sign-in that is repeated
-/// with a different role would return the existing session with a role that was never checked.
+/// The secret is derived from this prefix and the sign-in's idempotency key or signature. Without the prefix, a sign-in
+/// that is repeated with a different role would return the existing session with a role that was never checked.
 pub(super) fn prefix(role: Option<StaffRole>) -> String {
     role.map_or(String::new(), |role| format!("{}\0", Role::of_staff(role).name()))
 }

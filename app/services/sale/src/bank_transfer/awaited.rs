@@ -1,7 +1,7 @@
 //! Records, kept in the system group, of the orders that wait for a bank transfer.
 //!
-//! A buyer may send the money days after ordering. If the repair of a shard loses the order meanwhile, the record is used to tell the house
-//! about the lost order (ADR 0140).
+//! A buyer may send the money days after ordering. If the repair of a shard loses the order meanwhile, the record is
+//! used to tell the house about the lost order (ADR 0140).
 
 use api_types::orders::Price;
 use api_types::problem::Problem;
@@ -17,11 +17,13 @@ use serde::{Deserialize, Serialize};
 
 use super::reference;
 
-/// How long the record of an order that waits for a bank transfer is kept after the payment deadline. If the repair of a shard loses the
-/// order, this record is used to tell the organizer about the loss. Such a repair can happen after the deadline.
+/// How long the record of an order that waits for a bank transfer is kept after the payment deadline. If the repair of
+/// a shard loses the order, this record is used to tell the organizer about the loss. Such a repair can happen after
+/// the deadline.
 const KEPT_MS: u64 = 7 * 24 * 3_600_000;
 
-/// The record of an order that waits for a bank transfer. It is stored as JSON in a [`BankRecord`], so its fields must not be renamed.
+/// The record of an order that waits for a bank transfer. It is stored as JSON in a [`BankRecord`], so its fields must
+/// not be renamed.
 #[derive(Serialize, Deserialize)]
 pub struct AwaitedTransfer {
     /// The time at which the buyer chose to pay by bank transfer, in milliseconds since 1970.
@@ -31,7 +33,8 @@ pub struct AwaitedTransfer {
 }
 
 impl AwaitedTransfer {
-    /// The first byte of the decrypted record, which distinguishes an awaited transfer from the back office's kinds of bank records.
+    /// The first byte of the decrypted record, which distinguishes an awaited transfer from the back office's kinds of
+    /// bank records.
     pub const TAG: u8 = 10;
 
     pub fn of(record: &EventRecord, order: &Order, chosen_at: Timestamp) -> Self {
@@ -43,7 +46,8 @@ impl AwaitedTransfer {
     }
 }
 
-/// Records in the system group that an order waits for a bank transfer. An existing record for the same order id is replaced.
+/// Records in the system group that an order waits for a bank transfer. An existing record for the same order id is
+/// replaced.
 pub(crate) async fn store(
     context: &Context,
     record: &EventRecord,

@@ -1,4 +1,5 @@
-//! Bank account, payment reference and QR code for paying an order by bank transfer. The house's current account is used.
+//! Bank account, payment reference and QR code for paying an order by bank transfer. The house's current account is
+//! used.
 
 use api_types::bank_account::BankAccount;
 use api_types::orders::{BankTransferView, currency};
@@ -12,7 +13,8 @@ use locale::format::fill;
 use super::reference;
 use crate::texts::{BankTransferTexts, OrderMailTexts};
 
-/// The details with which the buyer pays an order by bank transfer: the house's account, the payment reference and the QR code's text.
+/// The details with which the buyer pays an order by bank transfer: the house's account, the payment reference and the
+/// QR code's text.
 pub fn details(context: &Context, record: &EventRecord, order: &Order) -> BankTransferView {
     let (house, reference) = (context.house_of(record), reference(order));
     let account = house.as_ref().and_then(|it| it.bank_account.as_ref());

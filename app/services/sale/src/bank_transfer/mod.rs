@@ -1,6 +1,8 @@
-//! Bank transfer at the checkout (ADR 0139): its availability for an order, the payment reference, and the buyer's instructions.
+//! Bank transfer at the checkout (ADR 0139): its availability for an order, the payment reference, and the buyer's
+//! instructions.
 //!
-//! `checkout::bank_transfer` records the buyer's choice, and `receipts::pro_forma` issues the invoice before the payment.
+//! `checkout::bank_transfer` records the buyer's choice, and `receipts::pro_forma` issues the invoice before the
+//! payment.
 
 pub(crate) mod awaited;
 mod details;

@@ -1,5 +1,5 @@
-//! Checks whether an order can be paid by bank transfer, and calculates its payment deadline. These checks run outside the ledger, because
-//! they need data that the order's home shard lacks, such as the house's bank account.
+//! Checks whether an order can be paid by bank transfer, and calculates its payment deadline. These checks run outside
+//! the ledger, because they need data that the order's home shard lacks, such as the house's bank account.
 
 use std::collections::BTreeSet;
 
@@ -23,7 +23,8 @@ pub fn unavailable(reason: &'static str, detail: &'static str) -> Problem {
     Problem::new(Code::BANK_TRANSFER_UNAVAILABLE, detail).with("reason", reason)
 }
 
-/// The payment deadline that a held order would get if its buyer chose bank transfer now, according to the local replicas.
+/// The payment deadline that a held order would get if its buyer chose bank transfer now, according to the local
+/// replicas.
 ///
 /// # Errors
 /// `BANK_TRANSFER_UNAVAILABLE` if the order cannot be paid by bank transfer.
@@ -68,9 +69,9 @@ pub fn deadline(context: &Context, record: &EventRecord, order: &Order) -> Resul
     }
 }
 
-/// Checks whether people are queueing for this event, and if so returns their waiting room's admission rate in people per minute. The
-/// waiting rooms of the sale phases of the event's tour are checked first, and then the event's own waiting room. Returns `None` if all of
-/// these rooms are empty.
+/// Checks whether people are queueing for this event, and if so returns their waiting room's admission rate in people
+/// per minute. The waiting rooms of the sale phases of the event's tour are checked first, and then the event's own
+/// waiting room. Returns `None` if all of these rooms are empty.
 pub(crate) fn admission_rate_of_waiting(
     context: &Context,
     record: &EventRecord,
@@ -92,8 +93,9 @@ pub(crate) fn admission_rate_of_waiting(
     Ok(None)
 }
 
-/// The payment deadline for a buyer who chooses bank transfer at `now`. The deadline is 23:59 in the venue's time zone on the last day of
-/// the payment period, or on the day before the event if that is earlier. Returns `None` if the event starts too soon for bank transfers.
+/// The payment deadline for a buyer who chooses bank transfer at `now`. The deadline is 23:59 in the venue's time zone
+/// on the last day of the payment period, or on the day before the event if that is earlier. Returns `None` if the
+/// event starts too soon for bank transfers.
 pub fn last_minute(
     terms: BankTransferTerms,
     starts_at: Option<Timestamp>,

@@ -1,8 +1,9 @@
-//! Payment references, which buyers quote in bank transfers, and the search for the orders that a bank statement refers to.
+//! Payment references, which buyers quote in bank transfers, and the search for the orders that a bank statement refers
+//! to.
 //!
-//! A reference is the order number followed by 40 bits of a hash of the buyer and the order number. When the box office changes an order,
-//! the order gets a new id but keeps its buyer and number (ADR 0113), so its reference stays valid. A reference is not secret: it only
-//! identifies the order that a transfer pays for.
+//! A reference is the order number followed by 40 bits of a hash of the buyer and the order number. When the box office
+//! changes an order, the order gets a new id but keeps its buyer and number (ADR 0113), so its reference stays valid. A
+//! reference is not secret: it only identifies the order that a transfer pays for.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,8 +20,8 @@ const HASH_BITS: u32 = 40;
 /// An order that was found by its payment reference.
 pub struct Referenced {
     pub order: Order,
-    /// Whether the order is a reservation that has expired and can still be renewed. If so, the field `order` holds the order as it was
-    /// just before it expired.
+    /// Whether the order is a reservation that has expired and can still be renewed. If so, the field `order` holds the
+    /// order as it was just before it expired.
     pub is_expired: bool,
 }
 
@@ -31,15 +32,15 @@ pub fn reference(order: &Order) -> Reference {
     Reference::of_number(number << HASH_BITS | hash as u64 & ((1 << HASH_BITS) - 1))
 }
 
-/// Extracts the order number from the payment reference of a bank transfer; `None` if the reference does not have the format that Usher
-/// issues.
+/// Extracts the order number from the payment reference of a bank transfer; `None` if the reference does not have the
+/// format that Usher issues.
 pub fn order_number(reference: &Reference) -> Option<u128> {
     Some((reference.number()? >> HASH_BITS).into())
 }
 
-/// Finds the orders of a house that have these payment references, in the local replicas. Several orders share a reference only if they
-/// have the same buyer and order number; unpaid orders are then listed first, sold ones next and expired ones last. Cancelled orders and
-/// archived events are not searched.
+/// Finds the orders of a house that have these payment references, in the local replicas. Several orders share a
+/// reference only if they have the same buyer and order number; unpaid orders are then listed first, sold ones next and
+/// expired ones last. Cancelled orders and archived events are not searched.
 ///
 /// The search visits all orders of the house, so it must not run on the threads of requests.
 pub fn orders_of(

@@ -14,8 +14,8 @@ use percent_encoding::percent_decode_str;
 
 use crate::events::organizer_name::public_name;
 
-/// The most nested URLs that are examined to find the house whose branding applies to a page. A URL can contain another as its return path:
-/// `/signin?return_to=` can contain `/resume?to=`, which contains `/e/{id}/seats`.
+/// The most nested URLs that are examined to find the house whose branding applies to a page. A URL can contain another
+/// as its return path: `/signin?return_to=` can contain `/resume?to=`, which contains `/e/{id}/seats`.
 const NESTED_PATHS_MAX: usize = 3;
 
 /// Finds the house whose branding applies to a URL. The first of these rules that applies decides:
@@ -39,7 +39,8 @@ pub fn house_at(context: &SaleContext, path_and_query: &str) -> Option<HouseId> 
                 return context.organizer_of(text::parse_event(name).or_else(of_slug)?);
             }
             (Some("o"), Some(id)) => {
-                // Without the replica, or for an archived order, the page takes the brand from the event that it has loaded.
+                // Without the replica, or for an archived order, the page takes the brand from the event that it has
+                // loaded.
                 let Ok(Some(event)) = event_of(context, text::parse_order(id)?) else {
                     return None;
                 };

@@ -1,7 +1,7 @@
 //! The letterhead of every email: sender, logo, the event's picture, the organizer's text and the legal links.
 //!
-//! Pictures are linked instead of attached, because a sale sends hundreds of thousands of emails and linked files can be cached. Every
-//! email is also complete without its pictures, and has a plain-text version.
+//! Pictures are linked instead of attached, because a sale sends hundreds of thousands of emails and linked files can
+//! be cached. Every email is also complete without its pictures, and has a plain-text version.
 
 use std::fmt::Write as _;
 
@@ -31,7 +31,8 @@ pub struct Letterhead {
     language: Language,
     /// The house's branding; `None` if the operator's applies.
     brand: Option<Brand>,
-    /// The name in the email's letterhead: the name of the house (the organizer) if there is one, and otherwise the shop's name.
+    /// The name in the email's letterhead: the name of the house (the organizer) if there is one, and otherwise the
+    /// shop's name.
     pub name: String,
     /// The URL of the house's list of events.
     home: Option<String>,
@@ -66,8 +67,9 @@ impl LinkedPicture {
 }
 
 impl Letterhead {
-    /// Creates the letterhead for an email that is not about an event, such as the email with a sign-in code. The house's custom text and
-    /// reply-to address are omitted, so that a house cannot trick the recipient into replying with the code.
+    /// Creates the letterhead for an email that is not about an event, such as the email with a sign-in code. The
+    /// house's custom text and reply-to address are omitted, so that a house cannot trick the recipient into replying
+    /// with the code.
     pub fn new(context: &SaleContext, brand: Option<Brand>, language: Language) -> Self {
         let at_site = brand.as_ref().and_then(|it| Some((it, it.site_url(context)?)));
         let name = brand.as_ref().and_then(Brand::name);

@@ -1,7 +1,8 @@
-//! The branding of a house on pages and in emails: its name, logo, colour and legal pages, and links that preserve the branding.
+//! The branding of a house on pages and in emails: its name, logo, colour and legal pages, and links that preserve the
+//! branding.
 //!
-//! At a house's own domain, every page has that house's branding. At the operator's domain, the page's URL selects the house
-//! ([`house_at`]), so no cookie is needed.
+//! At a house's own domain, every page has that house's branding. At the operator's domain, the page's URL selects the
+//! house ([`house_at`]), so no cookie is needed.
 
 mod house_at;
 mod letterhead;
@@ -31,8 +32,8 @@ pub struct Brand {
 #[doc(hidden)]
 pub enum Site {
     Own(Arc<Domain>),
-    /// The branding is shown at the operator's domain, which all houses share. The value is the house's public name, which identifies the
-    /// house in URLs.
+    /// The branding is shown at the operator's domain, which all houses share. The value is the house's public name,
+    /// which identifies the house in URLs.
     Shared(String),
 }
 
@@ -48,8 +49,8 @@ impl Brand {
         Self::new(profile, Site::Own(domain.clone()))
     }
 
-    /// Returns a house's branding for its pages in the shared shop, which is served at the operator's domain name. `None` if the house has
-    /// not set up any branding.
+    /// Returns a house's branding for its pages in the shared shop, which is served at the operator's domain name.
+    /// `None` if the house has not set up any branding.
     pub fn shared(context: &SaleContext, house: HouseId) -> Option<Self> {
         let profile = context.backend.house(house).filter(|it| it.has_brand())?;
         Some(Self::new(profile, Site::Shared(public_name(house.0))))
@@ -71,8 +72,8 @@ impl Brand {
         }
     }
 
-    /// The branding for the page with this path and query. `domain` is the house's own domain if the request came to one. Returns `None` if
-    /// the operator's branding applies.
+    /// The branding for the page with this path and query. `domain` is the house's own domain if the request came to
+    /// one. Returns `None` if the operator's branding applies.
     pub fn of_page(context: &SaleContext, domain: Option<&Arc<Domain>>, path: &str) -> Option<Self> {
         match domain {
             Some(domain) => Some(Self::at_domain(context, domain)),
@@ -105,14 +106,14 @@ impl Brand {
         Colour::parse(&self.profile.colour)
     }
 
-    /// The colour, black or white, to put behind the house's logo so that the logo is visible on a page of the colour `ground`. `None` if
-    /// the logo is visible anyway, or if the logo's colour is not known.
+    /// The colour, black or white, to put behind the house's logo so that the logo is visible on a page of the colour
+    /// `ground`. `None` if the logo is visible anyway, or if the logo's colour is not known.
     pub fn logo_backing(&self, ground: Colour) -> Option<Colour> {
         Colour::parse(&self.profile.logo_colour)?.backing_on(ground)
     }
 
-    /// The scheme and host with which this brand's absolute URLs begin: the house's own domain, or otherwise the shop's setting
-    /// `public_url`. `None` if there is neither.
+    /// The scheme and host with which this brand's absolute URLs begin: the house's own domain, or otherwise the shop's
+    /// setting `public_url`. `None` if there is neither.
     fn site_url<'a>(&'a self, context: &'a SaleContext) -> Option<&'a str> {
         match &self.site {
             Site::Own(domain) => Some(&domain.url),
@@ -120,8 +121,8 @@ impl Brand {
         }
     }
 
-    /// Builds a link to `path` that keeps the house's branding. On the shared shop domain, this adds the query parameter `organizer`. Use
-    /// it for pages that belong to no event, such as `/` or `/my?done=accept`.
+    /// Builds a link to `path` that keeps the house's branding. On the shared shop domain, this adds the query
+    /// parameter `organizer`. Use it for pages that belong to no event, such as `/` or `/my?done=accept`.
     pub fn link(&self, path: &str) -> String {
         match &self.site {
             Site::Own(_) => path.to_owned(),
@@ -142,13 +143,14 @@ impl Brand {
         translate(&house.translations, language, original)
     }
 
-    /// Whether the operator's version of the legal page `page` may be shown when the house has not provided its own. This is always
-    /// allowed, except for the contact page at a house's own domain.
+    /// Whether the operator's version of the legal page `page` may be shown when the house has not provided its own.
+    /// This is always allowed, except for the contact page at a house's own domain.
     pub fn allows_operators(&self, page: LegalPage) -> bool {
         page != LegalPage::Contact || matches!(self.site, Site::Shared(_))
     }
 
-    /// Titles and URLs of the legal pages. `site` is the beginning of absolute URLs, or empty for links within the shop.
+    /// Titles and URLs of the legal pages. `site` is the beginning of absolute URLs, or empty for links within the
+    /// shop.
     pub fn legal_links(&self, shop: &Legal, language: Language, site: &str) -> Vec<(&'static str, String)> {
         let in_shop = |page: LegalPage| format!("{site}{}", self.link(&format!("/{}", page.name())));
         let url = |page: LegalPage| match self.statement(page, language) {
@@ -170,8 +172,8 @@ impl Brand {
     }
 }
 
-/// The absolute URL of a page of the shop, for an email. It keeps the house's branding, see [`Brand::link`]. `None` if the shop's URL is
-/// not configured.
+/// The absolute URL of a page of the shop, for an email. It keeps the house's branding, see [`Brand::link`]. `None` if
+/// the shop's URL is not configured.
 pub fn absolute_link(context: &SaleContext, brand: Option<&Brand>, path: &str) -> Option<String> {
     Some(match brand {
         Some(brand) => format!("{}{}", brand.site_url(context)?, brand.link(path)),
@@ -179,7 +181,8 @@ pub fn absolute_link(context: &SaleContext, brand: Option<&Brand>, path: &str) -
     })
 }
 
-/// Titles and absolute URLs of the legal pages, for an email or a wallet pass. Without `public_url`, only external links remain.
+/// Titles and absolute URLs of the legal pages, for an email or a wallet pass. Without `public_url`, only external
+/// links remain.
 pub fn absolute_legal_links(
     context: &SaleContext,
     brand: Option<&Brand>,

@@ -16,12 +16,12 @@ use crate::bank_transfer::{awaited, deadline};
 use crate::orders::{self, FoundOrder, answers, conditions, find, reminder};
 use crate::receipts::{address, pro_forma};
 
-/// Records that the caller will pay their order by bank transfer, and reserves the order's seats until the payment deadline. An order with
-/// a company's address gets a pro forma invoice.
+/// Records that the caller will pay their order by bank transfer, and reserves the order's seats until the payment
+/// deadline. An order with a company's address gets a pro forma invoice.
 ///
 /// # Errors
-/// `BANK_TRANSFER_UNAVAILABLE`, or an error from the checks that precede every payment. If the outcome is reported as unknown, the client
-/// can safely repeat the request.
+/// `BANK_TRANSFER_UNAVAILABLE`, or an error from the checks that precede every payment. If the outcome is reported as
+/// unknown, the client can safely repeat the request.
 pub async fn choose(
     context: &Context,
     caller: Caller,
@@ -68,7 +68,8 @@ pub async fn choose(
     })
 }
 
-/// Reads a held order after its shard's replica has caught up. It fails if the order is being paid, has ended or is unknown.
+/// Reads a held order after its shard's replica has caught up. It fails if the order is being paid, has ended or is
+/// unknown.
 async fn held_order(context: &Context, id: OrderId) -> Result<Box<Order>, Problem> {
     let within = context.config.limits.deadline;
     context.backend.catch_up(id.home(), within).await?;
@@ -81,11 +82,11 @@ async fn held_order(context: &Context, id: OrderId) -> Result<Box<Order>, Proble
     Err(rejections::problem(why))
 }
 
-/// Prepares an order for payment by bank transfer, and returns the payment deadline. The checks that precede a payment run now, because a
-/// transfer cannot be refused when the money arrives.
+/// Prepares an order for payment by bank transfer, and returns the payment deadline. The checks that precede a payment
+/// run now, because a transfer cannot be refused when the money arrives.
 ///
-/// This also schedules the payment reminder, before the buyer's choice is recorded, so that no order is left without a reminder. The
-/// reminder is not sent if the order has ended by then.
+/// This also schedules the payment reminder, before the buyer's choice is recorded, so that no order is left without a
+/// reminder. The reminder is not sent if the order has ended by then.
 async fn prepare(context: &Context, record: &EventRecord, order: &Order) -> Result<Timestamp, Problem> {
     let until = deadline(context, record, order)?;
     conditions::check_payment(context, order).await?;

@@ -53,8 +53,8 @@ pub async fn list(context: &Context, caller: Caller) -> Result<CreditList, Probl
     Ok(CreditList { credit })
 }
 
-/// Pays as much as possible of a held order with its buyer's store credit, or undoes that if `request.spend` is false. With €30 of
-/// credit, an order of €50 leaves €20 to pay.
+/// Pays as much as possible of a held order with its buyer's store credit, or undoes that if `request.spend` is false.
+/// With €30 of credit, an order of €50 leaves €20 to pay.
 pub async fn spend(
     context: &Context,
     caller: Caller,
@@ -128,9 +128,9 @@ pub(super) async fn remove_frozen(context: &Context, order: &Order) -> Result<()
     }
 }
 
-/// Prepares the revocation of store credit that the order `id` has granted, by moving the buyer's credit to the order's home shard. Only
-/// that shard can revoke the credit. For example, a buyer gets €40 of credit for a returned ticket, and the order's payment then bounces,
-/// so the €40 have to be revoked.
+/// Prepares the revocation of store credit that the order `id` has granted, by moving the buyer's credit to the order's
+/// home shard. Only that shard can revoke the credit. For example, a buyer gets €40 of credit for a returned ticket,
+/// and the order's payment then bounces, so the €40 have to be revoked.
 pub async fn gather_granted(context: &Context, id: OrderId) -> Result<(), Problem> {
     let account = context.read(id.home(), |ledger, _| ledger.granted_to(ledger.order(id)?))?;
     match account {

@@ -1,7 +1,7 @@
 //! Check of the price that the buyer saw against the order's current price.
 //!
-//! A change of ticket types can change the price before the payment. If the buyer saw €40 and the order now costs €50, the payment is
-//! refused and nothing is charged.
+//! A change of ticket types can change the price before the payment. If the buyer saw €40 and the order now costs €50,
+//! the payment is refused and nothing is charged.
 
 use api_types::orders::{ExpectedPrice, Price};
 use api_types::problem::{Code, Problem};
@@ -14,7 +14,8 @@ use crate::orders::{FoundOrder, find};
 
 /// Prepares the check that an order still costs what the buyer saw, so that a buyer who saw €40 is not charged €50.
 ///
-/// Returns the expected amount, which the ledger compares with the price when the payment begins. Returns `None` if the order has ended.
+/// Returns the expected amount, which the ledger compares with the price when the payment begins. Returns `None` if the
+/// order has ended.
 pub(crate) fn check_expected_price(
     expected_price: ExpectedPrice,
     context: &Context,

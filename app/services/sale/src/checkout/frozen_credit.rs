@@ -1,7 +1,8 @@
-//! The part of a buyer's store credit that cannot be spent, because the payment behind it is suspended or gone (ADR 0069).
+//! The part of a buyer's store credit that cannot be spent, because the payment behind it is suspended or gone (ADR
+//! 0069).
 //!
-//! Each order that has granted credit states its own share ([`Ledger::frozen_credit`]). The balance does not record where it came from, so
-//! the shares are summed over all shards and the archive, and subtracted from the whole balance.
+//! Each order that has granted credit states its own share ([`Ledger::frozen_credit`]). The balance does not record
+//! where it came from, so the shares are summed over all shards and the archive, and subtracted from the whole balance.
 
 use api_types::problem::{Code, Problem};
 use base::Context;
@@ -13,7 +14,8 @@ use ledger::{EventId, Ledger, Money, OrderId, journal};
 
 use crate::orders::origin::read_order;
 
-/// The frozen credit of an account. It can exceed the balance, if the buyer has spent the credit before its payment was lost.
+/// The frozen credit of an account. It can exceed the balance, if the buyer has spent the credit before its payment was
+/// lost.
 ///
 /// # Errors
 /// An order that has granted credit cannot be read now.
@@ -47,8 +49,8 @@ async fn has_suspended_origin(live: &Context, mut next: Option<ExchangeLink>) ->
     Ok(false)
 }
 
-/// The orders that have granted credit to an account, each once. The shards are read before the archive, so an event that is being archived
-/// is not missed.
+/// The orders that have granted credit to an account, each once. The shards are read before the archive, so an event
+/// that is being archived is not missed.
 pub(crate) async fn granting_orders(live: &Context, account: Account) -> Result<Vec<(EventId, OrderId)>, Problem> {
     let mut orders = granting_orders_in(live, account)?;
     if live.has_archive() {

@@ -1,7 +1,8 @@
 //! Consent to news that is given with a purchase.
 //!
-//! The people's store has it as pending before the payment begins. A job of the system group's leader puts it into force when the order
-//! is sold, and drops it when the order ends unpaid. Each step can be repeated, so no crash loses the consent of a paid order.
+//! The people's store has it as pending before the payment begins. A job of the system group's leader puts it into
+//! force when the order is sold, and drops it when the order ends unpaid. Each step can be repeated, so no crash loses
+//! the consent of a paid order.
 //!
 //! The paid order's page cannot store it, because buyers who pay by transfer or close the tab never see that page. A
 //! payment waits up to two seconds for the pending consent, and then goes ahead.

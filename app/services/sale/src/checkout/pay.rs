@@ -28,20 +28,22 @@ use crate::orders::view::buyer_action_view;
 use crate::orders::{self, FoundOrder, answers, conditions, find};
 use crate::receipts::address;
 
-/// Minimum time between two reads of an order while a request waits for the result of the order's payment. Without this pause, the order
-/// would be read after every log entry, which is thousands of times per second on a busy shard.
+/// Minimum time between two reads of an order while a request waits for the result of the order's payment. Without this
+/// pause, the order would be read after every log entry, which is thousands of times per second on a busy shard.
 const READ_INTERVAL: Duration = Duration::from_millis(5);
 
-/// Timeout for asking the provider for a card's fingerprint. After it, the payment continues without the limit per card.
+/// Timeout for asking the provider for a card's fingerprint. After it, the payment continues without the limit per
+/// card.
 const FINGERPRINT_WITHIN: Duration = Duration::from_secs(2);
-/// The value that is stored in place of a payment method's token when the buyer pays on the provider's hosted page. The token cannot be
-/// left empty, because an empty token marks an order that costs nothing.
+/// The value that is stored in place of a payment method's token when the buyer pays on the provider's hosted page. The
+/// token cannot be left empty, because an empty token marks an order that costs nothing.
 const REDIRECT_METHOD: &str = "redirect";
-/// Size limit of the proof, sent by the buyer's browser, that the buyer has confirmed a payment at their bank. The payment gateway reduces
-/// it to a short value before it is stored.
+/// Size limit of the proof, sent by the buyer's browser, that the buyer has confirmed a payment at their bank. The
+/// payment gateway reduces it to a short value before it is stored.
 const PROOF_BYTES_MAX: usize = 8_192;
 
-/// The state of a payment at the time when the pay request is answered. A declined payment is reported as a [`Problem`] instead.
+/// The state of a payment at the time when the pay request is answered. A declined payment is reported as a [`Problem`]
+/// instead.
 pub enum PayOutcome {
     Paid {
         ticket_ids: Vec<String>,
@@ -95,8 +97,8 @@ pub async fn pay(context: &Context, caller: Caller, id: &str, request: PayReques
     wait_for_outcome(context, order, index, deadline, not_paid).await
 }
 
-/// Chooses the payment provider account for a pay request. Returns two values: the payment method's token, prefixed with the account's name
-/// as the ledger stores it, and the hashed fingerprint of the buyer's card if it is known.
+/// Chooses the payment provider account for a pay request. Returns two values: the payment method's token, prefixed
+/// with the account's name as the ledger stores it, and the hashed fingerprint of the buyer's card if it is known.
 async fn method_at_account(
     context: &Context,
     found: &FoundOrder,
@@ -179,8 +181,9 @@ pub async fn pay_at_office(
     Ok(outcome)
 }
 
-/// Prevents the box office from taking money for an order that is already paid or being paid in another way. If the buyer has just paid €50
-/// online, the clerk must not also take €50 in cash. `method` identifies the box office's payment by its kind and its clerk.
+/// Prevents the box office from taking money for an order that is already paid or being paid in another way. If the
+/// buyer has just paid €50 online, the clerk must not also take €50 in cash. `method` identifies the box office's
+/// payment by its kind and its clerk.
 ///
 /// # Errors
 /// `ORDER_IN_PAYMENT` if the order has a payment with a method other than `method`.
@@ -200,8 +203,8 @@ pub fn refuse_other_payment(ledger: &Ledger, id: OrderId, method: &str) -> Resul
     let Some(order) = ledger.order(id).filter(has_payment) else {
         return Ok(());
     };
-    // The order stores the method until an attempt begins, and a free order has no attempt. Once the attempt has a result, the method
-    // is its reference.
+    // The order stores the method until an attempt begins, and a free order has no attempt. Once the attempt has a
+    // result, the method is its reference.
     let attempt = ledger.attempt(id, order.attempts);
     let attempt = attempt.filter(|attempt| attempt.captured || order.amount().is_positive());
     let used = match attempt.filter(|_| order.method().is_empty()) {
@@ -334,12 +337,13 @@ fn final_outcome(context: &Context, order: &FoundOrder, when_held: WhenHeld) -> 
     }
 }
 
-/// A callback that builds the response to a pay request whose payment has ended without success, so that the order is held and unpaid
-/// again.
+/// A callback that builds the response to a pay request whose payment has ended without success, so that the order is
+/// held and unpaid again.
 type WhenHeld = fn(&Context, &FoundOrder) -> Result<PayOutcome, Problem>;
 
-/// Builds the error for a pay request whose payment has ended without success. The error is `PAYMENT_DECLINED` if the provider declined. It
-/// is `ORDER_NOT_HELD_YET` if another request cancelled the payment, or if the seats could not be pinned in time.
+/// Builds the error for a pay request whose payment has ended without success. The error is `PAYMENT_DECLINED` if the
+/// provider declined. It is `ORDER_NOT_HELD_YET` if another request cancelled the payment, or if the seats could not be
+/// pinned in time.
 fn not_paid(context: &Context, found: &FoundOrder) -> Result<PayOutcome, Problem> {
     let FoundOrder::Open(order) = found else {
         return Err(orders::unknown_order());
@@ -359,8 +363,8 @@ fn not_paid(context: &Context, found: &FoundOrder) -> Result<PayOutcome, Problem
     })
 }
 
-/// Identifies the buyer's card, so that the purchase limit per card can be enforced. The result is a keyed hash of the card's fingerprint
-/// from the payment provider. It is `None` if the provider reports no fingerprint in time.
+/// Identifies the buyer's card, so that the purchase limit per card can be enforced. The result is a keyed hash of the
+/// card's fingerprint from the payment provider. It is `None` if the provider reports no fingerprint in time.
 async fn instrument(context: &Context, gateway: &dyn PaymentGateway, method: &str) -> Option<Instrument> {
     let fingerprint = timeout(FINGERPRINT_WITHIN, gateway.fingerprint(method)).await;
     fingerprint.ok().flatten().map(|fingerprint| {
@@ -371,8 +375,8 @@ async fn instrument(context: &Context, gateway: &dyn PaymentGateway, method: &st
     })
 }
 
-/// Proposes the command `StartPayment`, and retries while the order's seats are not all held yet. Returns the index of the command's log
-/// entry. A payment that has already started is not an error.
+/// Proposes the command `StartPayment`, and retries while the order's seats are not all held yet. Returns the index of
+/// the command's log entry. A payment that has already started is not an error.
 async fn start_payment(
     context: &Context,
     order: OrderId,

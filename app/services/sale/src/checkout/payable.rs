@@ -13,8 +13,8 @@ use payments::{NotPayable, PaymentGateway, Purchase};
 
 use crate::orders::FoundOrder;
 
-/// Checks that the provider can charge a held order's price, and returns the payment method as the ledger stores it. For example, an order
-/// of €0.30 is refused if the provider's minimum is €0.50.
+/// Checks that the provider can charge a held order's price, and returns the payment method as the ledger stores it.
+/// For example, an order of €0.30 is refused if the provider's minimum is €0.50.
 ///
 /// # Errors
 /// `AMOUNT_NOT_PAYABLE` if no payment method can charge the order's price.

@@ -1,7 +1,8 @@
 //! The HTML version of an [`Email`].
 //!
-//! Email programs support little, so the layout consists of tables with inline styles, in the system's font. Outlook ignores `max-width`
-//! and the margins of tables, so it gets a table of fixed width in a conditional comment, and gaps are rows.
+//! Email programs support little, so the layout consists of tables with inline styles, in the system's font. Outlook
+//! ignores `max-width` and the margins of tables, so it gets a table of fixed width in a conditional comment, and gaps
+//! are rows.
 
 use std::fmt::Write as _;
 
@@ -49,7 +50,8 @@ pub struct LinkedPicture {
     pub url: String,
     /// Width in CSS pixels, for the `width` attribute: Outlook ignores sizes in styles.
     pub width: usize,
-    /// A logo states this instead, because its copy has no margins, and so can have another shape than the stored picture.
+    /// A logo states this instead, because its copy has no margins, and so can have another shape than the stored
+    /// picture.
     pub height: usize,
 }
 

@@ -2,8 +2,8 @@
 
 use std::fmt::Write as _;
 
-/// Punctuation characters that are stripped from the end of a URL when it is turned into a link, because they belong to the surrounding
-/// sentence.
+/// Punctuation characters that are stripped from the end of a URL when it is turned into a link, because they belong to
+/// the surrounding sentence.
 const BEHIND: [char; 9] = ['.', ',', ';', ':', '!', '?', ')', '"', '\''];
 
 /// Escapes text for HTML. Line breaks become `<br>`.

@@ -1,7 +1,7 @@
 //! The one layout of all emails: headline, lead, one button, details and the reason for the email.
 //!
-//! [`Letterhead::message`](crate::brand::Letterhead::message) adds the logo, the organizer's text and the legal links, and writes both
-//! versions. Only the plain-text version shows URLs. Programs read codes and links from it.
+//! [`Letterhead::message`](crate::brand::Letterhead::message) adds the logo, the organizer's text and the legal links,
+//! and writes both versions. Only the plain-text version shows URLs. Programs read codes and links from it.
 //!
 //! An [`Email`] can wait in the outbox during an upgrade, so its fields keep their names.
 

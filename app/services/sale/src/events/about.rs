@@ -48,8 +48,8 @@ pub fn place_line(parts: [Option<&String>; 3]) -> String {
     parts.map(String::as_str).collect::<Vec<_>>().join(", ")
 }
 
-/// The time at which an event ends. If the organizer has set no end, this is 23:59 on the day of the start, in the venue's time zone.
-/// `None` if the event has no date.
+/// The time at which an event ends. If the organizer has set no end, this is 23:59 on the day of the start, in the
+/// venue's time zone. `None` if the event has no date.
 pub fn end_of_event(record: &EventRecord) -> Option<Timestamp> {
     let details = &record.details;
     details.ends_at.or_else(|| {

@@ -1,4 +1,5 @@
-//! API views of an event's areas and days, and the event's total ticket counts. A place that several areas share is counted only once.
+//! API views of an event's areas and days, and the event's total ticket counts. A place that several areas share is
+//! counted only once.
 
 use std::ops::RangeInclusive;
 
@@ -66,7 +67,8 @@ fn tier_view(record: &EventRecord, tier: &Tier) -> PriceTier {
     }
 }
 
-/// The area and price tier that a section represents, with its sale period and remaining places. `None` for an ordinary section.
+/// The area and price tier that a section represents, with its sale period and remaining places. `None` for an ordinary
+/// section.
 pub fn section_area(
     record: &EventRecord,
     section: SectionNo,
@@ -90,7 +92,8 @@ pub fn section_area(
     })
 }
 
-/// How many more places a price tier may sell before the next tier begins: 0 after its end date, and `None` if it has no limit on quantity.
+/// How many more places a price tier may sell before the next tier begins: 0 after its end date, and `None` if it has
+/// no limit on quantity.
 fn quantity_left(tier: &Tier, counts: &CountsView, now: Timestamp) -> Option<u64> {
     if tier.until.is_some_and(|end| end <= now) {
         return Some(0);
@@ -101,7 +104,8 @@ fn quantity_left(tier: &Tier, counts: &CountsView, now: Timestamp) -> Option<u64
 
 /// Returns the section of an area's first price tier that can still sell `count` places, see [`current_tier`].
 ///
-/// When an existing order is changed, the places that it already has count as available. `own` lists the section of each of these places.
+/// When an existing order is changed, the places that it already has count as available. `own` lists the section of
+/// each of these places.
 pub fn tier_for(
     area: &AreaDetails,
     by_section: &[CountsView],
@@ -118,8 +122,8 @@ pub fn tier_for(
     current_tier(tiers, count)
 }
 
-/// Whether a section sells admission tickets, rather than extras such as parking, and is on public sale at `now`. The result is always true
-/// for a section that belongs to no area.
+/// Whether a section sells admission tickets, rather than extras such as parking, and is on public sale at `now`. The
+/// result is always true for a section that belongs to no area.
 pub fn is_public_admission(record: &EventRecord, section: SectionNo, now: Timestamp) -> bool {
     let area = record.plan.area(section);
     area.is_none_or(|it| it.is_public_admission() && it.is_in_period(now))
@@ -134,10 +138,11 @@ pub fn is_offered(record: &EventRecord, section: SectionNo, by_section: &[Counts
     })
 }
 
-/// The total number of places that can still be sold in the sections that `is_offered` selects, if each section may be filled up to
-/// `percent`. A capacity pool that several sections share is counted only once.
+/// The total number of places that can still be sold in the sections that `is_offered` selects, if each section may be
+/// filled up to `percent`. A capacity pool that several sections share is counted only once.
 ///
-/// `by_section` must have the counts of all sections of the event. See [`ledger::events::EventPlan::places_left`] for the calculation.
+/// `by_section` must have the counts of all sections of the event. See [`ledger::events::EventPlan::places_left`] for
+/// the calculation.
 pub fn places_left(
     record: &EventRecord,
     by_section: &[CountsView],
@@ -156,8 +161,8 @@ pub fn places_left(
     record.plan.places_left(counts, percent, is_offered).into()
 }
 
-/// An event's total counts of admission tickets, without extras. A place that several areas share counts once. An unsold place that is
-/// not on public sale now counts as blocked.
+/// An event's total counts of admission tickets, without extras. A place that several areas share counts once. An
+/// unsold place that is not on public sale now counts as blocked.
 pub fn total(record: &EventRecord, by_section: &[CountsView], now: Timestamp) -> CountsView {
     if record.details.areas.is_empty() {
         return CountsView::total(by_section);
@@ -179,7 +184,8 @@ pub fn total(record: &EventRecord, by_section: &[CountsView], now: Timestamp) ->
     }
 }
 
-/// Whether a section's price is that of an admission ticket on public sale. Of an area, only the current price tier has one.
+/// Whether a section's price is that of an admission ticket on public sale. Of an area, only the current price tier has
+/// one.
 pub(super) fn has_public_price(
     record: &EventRecord,
     section: SectionNo,
@@ -193,8 +199,9 @@ pub(super) fn has_public_price(
     })
 }
 
-/// The range from the lowest to the highest price of an admission ticket on public sale. An area counts with its current price tier: if the
-/// tier at €40 is sold out and the next costs €50, the area counts with €50. `by_section` is only read for areas.
+/// The range from the lowest to the highest price of an admission ticket on public sale. An area counts with its
+/// current price tier: if the tier at €40 is sold out and the next costs €50, the area counts with €50. `by_section` is
+/// only read for areas.
 pub fn price_range(record: &EventRecord, by_section: &[CountsView], now: Timestamp) -> RangeInclusive<Money> {
     let sections = (0..).map(SectionNo).zip(&record.plan.sections);
     let prices = sections

@@ -251,8 +251,8 @@ fn event_view(
     }
 }
 
-/// The id under which the API shows a tour, which is a hash of the tour's internal id. The internal id must stay hidden: it equals the id
-/// of the tour's first event, and that event may be unlisted.
+/// The id under which the API shows a tour, which is a hash of the tour's internal id. The internal id must stay
+/// hidden: it equals the id of the tour's first event, and that event may be unlisted.
 pub fn public_tour_id(tour: EventId) -> String {
     text::id(base::input::id_of_key("usher tour 1", tour.0, ""))
 }
@@ -295,8 +295,8 @@ fn section_view(name: &str, plan: &SectionPlan, counts: CountsView, in_hall: Opt
     }
 }
 
-/// The seat counts of each section as they are shown to buyers. Seats that are reserved for the waiting list are shown as held. For the
-/// event's total, see [`areas::total`].
+/// The seat counts of each section as they are shown to buyers. Seats that are reserved for the waiting list are shown
+/// as held. For the event's total, see [`areas::total`].
 pub fn counts_by_section(context: &SaleContext, record: &EventRecord) -> Result<Vec<CountsView>, Problem> {
     let mut counts = ledger_counts(context, record)?;
     // The places of imported tickets count as blocked, like their seats.
@@ -328,7 +328,8 @@ pub fn counts_by_section(context: &SaleContext, record: &EventRecord) -> Result<
     Ok(counts)
 }
 
-/// The seat counts of each section according to the ledgers. A section that its shard has not installed yet has its planned counts.
+/// The seat counts of each section according to the ledgers. A section that its shard has not installed yet has its
+/// planned counts.
 pub fn ledger_counts(context: &SaleContext, record: &EventRecord) -> Result<Vec<CountsView>, Problem> {
     let mut counts: Vec<CountsView> = record.plan.sections.iter().map(planned_counts).collect();
     for shard in shards(record) {
@@ -367,11 +368,11 @@ pub fn shards(record: &EventRecord) -> Vec<ShardId> {
     shards
 }
 
-/// The state of an event's sale as the API reports it: `scheduled`, `open`, `paused`, `closed`, `cancelled` or `sold_out`. The seat counts
-/// decide whether the event is sold out.
+/// The state of an event's sale as the API reports it: `scheduled`, `open`, `paused`, `closed`, `cancelled` or
+/// `sold_out`. The seat counts decide whether the event is sold out.
 ///
-/// `by_section` has the seat counts of each section, and `counts` is their [total](areas::total). For an event without areas, the caller
-/// may pass the total as the only element of `by_section`.
+/// `by_section` has the seat counts of each section, and `counts` is their [total](areas::total). For an event without
+/// areas, the caller may pass the total as the only element of `by_section`.
 pub fn sale_state(
     record: &EventRecord,
     now: Timestamp,
@@ -395,8 +396,8 @@ pub fn sale_state(
     }
 }
 
-/// Whether an event has no tickets for the public, but still has unsold tickets that require a promo code. It is false for an event that
-/// also has public tickets: that event is sold out once the public ones are gone.
+/// Whether an event has no tickets for the public, but still has unsold tickets that require a promo code. It is false
+/// for an event that also has public tickets: that event is sold out once the public ones are gone.
 fn sells_only_by_code(record: &EventRecord, by_section: &[CountsView], now: Timestamp) -> bool {
     let is_public = |it: &SectionPlan| match (&it.area, &it.layout) {
         (Some(area), _) => area.is_public_admission(),
@@ -415,8 +416,9 @@ fn sells_only_by_code(record: &EventRecord, by_section: &[CountsView], now: Time
         && (sections().zip(by_section).any(has_places) || has_code_seats(record, by_section, now))
 }
 
-/// Whether a hall that is sold out for the public still has seats that a promo code unlocks. Two conditions must hold. At least one promo
-/// code that unlocks seats is still valid. Also, the hall has sold fewer seats than its promo codes unlock in total.
+/// Whether a hall that is sold out for the public still has seats that a promo code unlocks. Two conditions must hold.
+/// At least one promo code that unlocks seats is still valid. Also, the hall has sold fewer seats than its promo codes
+/// unlock in total.
 fn has_code_seats(record: &EventRecord, by_section: &[CountsView], now: Timestamp) -> bool {
     let vouchers = &record.plan.rules.vouchers;
     let kept = vouchers.iter().flat_map(|it| &it.seats);
@@ -430,8 +432,8 @@ fn has_code_seats(record: &EventRecord, by_section: &[CountsView], now: Timestam
     sold < seats.len() as u64 && vouchers.iter().any(is_valid)
 }
 
-/// The cache key of an [`EventView`]: all values on which the view depends. `version` covers every change that an organizer can make to the
-/// event.
+/// The cache key of an [`EventView`]: all values on which the view depends. `version` covers every change that an
+/// organizer can make to the event.
 #[derive(Clone, Debug, PartialEq)]
 pub struct EventRevision {
     pub version: u64,

@@ -15,8 +15,8 @@ const PAGE_EVENTS: usize = 100;
 
 const PAGE_EVENTS_MAX: usize = 500;
 
-/// The maximum number of events that are listed for a request without query parameters. The limit is high because such a request may come
-/// from a client that does not support pagination. A full response has about 4 MB.
+/// The maximum number of events that are listed for a request without query parameters. The limit is high because such
+/// a request may come from a client that does not support pagination. A full response has about 4 MB.
 const ALL_EVENTS_MAX: usize = 10_000;
 
 const SEARCH_CHARS_MAX: usize = 100;
@@ -46,7 +46,8 @@ fn time_of(record: &EventRecord) -> Timestamp {
     record.details.starts_at.unwrap_or(record.plan.rules.opens_at)
 }
 
-/// The variants of a text that the search compares: in lower case, and also without accents and punctuation if it has any.
+/// The variants of a text that the search compares: in lower case, and also without accents and punctuation if it has
+/// any.
 fn spellings(text: &str) -> Vec<String> {
     let is_plain = text.chars().all(|it| it.is_ascii_alphanumeric() || it == ' ');
     let plain = (!is_plain).then(|| plain_words(text).join(" "));

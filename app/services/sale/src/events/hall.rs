@@ -17,7 +17,8 @@ use charts::{Chart, Point};
 pub struct ExportedPlan {
     pub format: Format,
     pub text: Bytes,
-    /// A text that lists the features of the hall plan that are missing from the export, because the export format cannot express them.
+    /// A text that lists the features of the hall plan that are missing from the export, because the export format
+    /// cannot express them.
     pub lost: Arc<str>,
 }
 
@@ -75,8 +76,8 @@ pub async fn way(
     }
 }
 
-/// Joins the descriptions of the hall plan features that an export format cannot express into the value of a response header. The list is
-/// cut off after 2,000 bytes, because proxies may accept only 4 kB of headers.
+/// Joins the descriptions of the hall plan features that an export format cannot express into the value of a response
+/// header. The list is cut off after 2,000 bytes, because proxies may accept only 4 kB of headers.
 fn summary(lost: &[String]) -> String {
     const BYTES_MAX: usize = 2_000;
     let mut bytes = 0;

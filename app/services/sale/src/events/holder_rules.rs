@@ -7,16 +7,16 @@ use ledger::after_sale::Returned;
 use ledger::events::Sale;
 use ledger::{BuyerId, OrderId, TicketId, Timestamp};
 
-/// Resale ends this many milliseconds before the doors open. A resale creates a new ticket, and scanners that work offline need time to
-/// download it.
+/// Resale ends this many milliseconds before the doors open. A resale creates a new ticket, and scanners that work
+/// offline need time to download it.
 pub const RESALE_BEFORE_DOORS_MS: u64 = 3_600_000;
 
 /// How long a resale listing lasts if the event has no date.
 const WITHOUT_DATE_MS: u64 = 365 * 86_400_000;
 
-/// Calculates what would be refunded if `holder` returned `tickets`. The refund terms from the time of purchase apply, and the deadline for
-/// returns is not checked. For example, if the house keeps 10 %, a ticket of €50 gives a refund of €45. `None` if the tickets cannot be
-/// returned.
+/// Calculates what would be refunded if `holder` returned `tickets`. The refund terms from the time of purchase apply,
+/// and the deadline for returns is not checked. For example, if the house keeps 10 %, a ticket of €50 gives a refund of
+/// €45. `None` if the tickets cannot be returned.
 pub fn stated_refund(
     context: &Context,
     id: OrderId,
@@ -37,11 +37,11 @@ pub fn stated_refund(
     Ok((!is_lost).then_some(refund))
 }
 
-/// Whether it is too late for a holder to return an order's tickets. This is checked here because the ledger does not store the event's
-/// date.
+/// Whether it is too late for a holder to return an order's tickets. This is checked here because the ledger does not
+/// store the event's date.
 ///
-/// Tickets of a cancelled event cannot be returned either, because a return could cost the buyer money. If the house keeps 10 % on returns,
-/// returning a ticket of €50 would refund €45, whereas the cancellation refunds all €50.
+/// Tickets of a cancelled event cannot be returned either, because a return could cost the buyer money. If the house
+/// keeps 10 % on returns, returning a ticket of €50 would refund €45, whereas the cancellation refunds all €50.
 pub fn have_returns_ended(context: &Context, record: &EventRecord, order: OrderId) -> Result<bool, Problem> {
     let bought_at = context.read(order.home(), |ledger, _| {
         let order = ledger.order(order);

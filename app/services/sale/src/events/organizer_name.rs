@@ -3,8 +3,8 @@
 use catalogue::{EventRecord, text};
 use sha2::{Digest, Sha256};
 
-/// The public name of an event's organizer: 16 hexadecimal digits that do not reveal the organizer's id. It must never change, because
-/// it is part of URLs on other websites.
+/// The public name of an event's organizer: 16 hexadecimal digits that do not reveal the organizer's id. It must never
+/// change, because it is part of URLs on other websites.
 pub(crate) fn organizer_name(record: &EventRecord) -> String {
     public_name(record.organizer)
 }

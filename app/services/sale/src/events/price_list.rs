@@ -26,7 +26,8 @@ enum Line {
     Area(SectionNo),
 }
 
-/// Cache of price lists. The hall plans of a long tour do not fit into a node's memory together, so each is read only once.
+/// Cache of price lists. The hall plans of a long tour do not fit into a node's memory together, so each is read only
+/// once.
 pub struct PriceLists(ShortCache<Key, Option<PriceList>>);
 
 /// An event, its version, and the sections with a public price. These determine the list, so it never expires.
@@ -39,8 +40,8 @@ impl Default for PriceLists {
 }
 
 impl PriceLists {
-    /// `None` if no admission is on public sale. It is also `None` until this node has loaded the hall plan, because the waiting rooms
-    /// of all other nights must not fail for that.
+    /// `None` if no admission is on public sale. It is also `None` until this node has loaded the hall plan, because
+    /// the waiting rooms of all other nights must not fail for that.
     ///
     /// # Errors
     /// This node has no replica of a shard.

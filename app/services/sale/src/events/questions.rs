@@ -61,8 +61,9 @@ pub fn ticket_questions(record: &EventRecord, kind: TicketKind) -> impl Iterator
     all.filter(move |it| is_asked(record, it, kind))
 }
 
-/// A ticket's stored answers without those to questions for other ticket types. These remain from an earlier type of the ticket, and
-/// count again if it gets that type back. A name always counts, because the box office can enter one on any ticket.
+/// A ticket's stored answers without those to questions for other ticket types. These remain from an earlier type of
+/// the ticket, and count again if it gets that type back. A name always counts, because the box office can enter one on
+/// any ticket.
 pub fn current_answers(
     record: &EventRecord,
     kind: TicketKind,

@@ -18,8 +18,8 @@ use sha2::{Digest, Sha256};
 
 use super::browse::shards;
 
-/// The lower bound of a seat map's field `age_ms`, which says by how many milliseconds the map may be out of date. Healthy replicas lag by
-/// less than this bound, so they all report the same `age_ms` and produce identical seat maps.
+/// The lower bound of a seat map's field `age_ms`, which says by how many milliseconds the map may be out of date.
+/// Healthy replicas lag by less than this bound, so they all report the same `age_ms` and produce identical seat maps.
 const AGE_MS_MIN: u64 = 256;
 
 /// Sections that a stream can name. `web/assets/shop/seat-updates.js` has the same number.
@@ -29,14 +29,15 @@ const STREAM_SECTIONS_MAX: usize = 100;
 pub struct SeatMap {
     /// The map's cache tag: a hash over the revisions of its sections.
     pub tag: String,
-    /// How far, at most, the seat map lags behind the current state, in milliseconds. The value is rounded up to a power of two, so that
-    /// many requests can share one cached map.
+    /// How far, at most, the seat map lags behind the current state, in milliseconds. The value is rounded up to a
+    /// power of two, so that many requests can share one cached map.
     pub age_ms: u64,
     pub document: Value,
 }
 
-/// The states of the sections in the previous map of an event, with their revisions and whether they were kept for the waiting list.
-/// Few sections change from one map to the next, and reading a stadium's seats would hold the ledger's lock for most of a map's time.
+/// The states of the sections in the previous map of an event, with their revisions and whether they were kept for the
+/// waiting list. Few sections change from one map to the next, and reading a stadium's seats would hold the ledger's
+/// lock for most of a map's time.
 #[derive(Default)]
 pub struct KnownStates(BTreeMap<SectionNo, ((u64, bool), Arc<str>)>);
 
@@ -56,7 +57,8 @@ impl KnownStates {
     }
 }
 
-/// Looks up the section to which a request limits the seat map; `None` if the request names none and wants all sections.
+/// Looks up the section to which a request limits the seat map; `None` if the request names none and wants all
+/// sections.
 pub fn find_section(record: &EventRecord, name: Option<&str>) -> Result<Option<SectionNo>, Problem> {
     let unknown = || Problem::new(Code::SECTION_UNKNOWN, "no such section").at("section");
     name.map(|name| record.section_no(name).ok_or_else(unknown)).transpose()
@@ -94,8 +96,8 @@ pub async fn catch_up(context: &SaleContext, record: &EventRecord, consistency: 
     Ok(())
 }
 
-/// Rounds the time by which a replica lags behind up to a power of two. The seat map reports this value, so rounding makes the map
-/// identical for many requests, which can then share one cached copy.
+/// Rounds the time by which a replica lags behind up to a power of two. The seat map reports this value, so rounding
+/// makes the map identical for many requests, which can then share one cached copy.
 fn age_bound(age_ms: u64) -> u64 {
     age_ms.clamp(AGE_MS_MIN, 1 << 40).next_power_of_two()
 }
@@ -121,7 +123,8 @@ impl Tag {
     }
 }
 
-/// Returns the cache tag of an event's current seat map, and the age of the map's data in milliseconds. The map itself is not built.
+/// Returns the cache tag of an event's current seat map, and the age of the map's data in milliseconds. The map itself
+/// is not built.
 pub fn current_tag(
     context: &SaleContext,
     record: &EventRecord,
@@ -141,8 +144,8 @@ pub fn is_public(record: &EventRecord, section: SectionNo) -> bool {
     area.is_none_or(|it| it.audience == Audience::Public)
 }
 
-/// Calls `visit` for each public section of an event, or just for the section `only` if it is given. The sequence of the sections is the same on
-/// every node.
+/// Calls `visit` for each public section of an event, or just for the section `only` if it is given. The sequence of
+/// the sections is the same on every node.
 fn for_each_section(
     context: &SaleContext,
     record: &EventRecord,
@@ -275,8 +278,8 @@ pub fn standing(name: &str, revision: u64, counts: Counts) -> Value {
     })
 }
 
-/// The character for a seat's state in the seat map. `status` is `None` for a cell without a seat. Pinned seats, and seats kept for the
-/// waiting list, are shown as held.
+/// The character for a seat's state in the seat map. `status` is `None` for a cell without a seat. Pinned seats, and
+/// seats kept for the waiting list, are shown as held.
 pub fn letter(status: Option<SeatStatus>, is_kept: bool) -> char {
     match status {
         None => '-',

@@ -44,8 +44,8 @@ impl Members {
         Self { tour, nights, phases }
     }
 
-    /// The `tour_id` in answers to staff: the id of the first night, or without access to that night the public one. `record` is any
-    /// member of the tour.
+    /// The `tour_id` in answers to staff: the id of the first night, or without access to that night the public one.
+    /// `record` is any member of the tour.
     pub fn id_for(&self, rights: &Rights, record: &EventRecord) -> String {
         if rights.may_at(Task::Figures, self.tour, HouseId(record.organizer)) {
             text::id(self.tour.0)
@@ -119,8 +119,9 @@ pub fn show(context: &Context, prices: &PriceLists, event: EventId) -> Result<To
     Ok(tour)
 }
 
-/// The number of a section's seats that a sale phase can still sell before `ceiling_percent` of the section's seats for sale are taken.
-/// Example: with 100 seats, 30 taken and a ceiling of 50 %, the result is 20. For areas, see [`areas::places_left`].
+/// The number of a section's seats that a sale phase can still sell before `ceiling_percent` of the section's seats for
+/// sale are taken. Example: with 100 seats, 30 taken and a ceiling of 50 %, the result is 20. For areas, see
+/// [`areas::places_left`].
 pub fn available_below(section: &CountsView, ceiling_percent: u8) -> u64 {
     let counts = Counts {
         available: section.available as u32,

@@ -60,7 +60,8 @@ pub(super) fn confirmation(context: &Context, words: &Words<'_>) -> Result<Messa
     Ok(addressed(context, words, &email, instructions.attachments))
 }
 
-/// An email about an unpaid order: a [`notice`](super::notice), plus the bank details if the order awaits a bank transfer.
+/// An email about an unpaid order: a [`notice`](super::notice), plus the bank details if the order awaits a bank
+/// transfer.
 ///
 /// # Errors
 /// The QR code could not be written.

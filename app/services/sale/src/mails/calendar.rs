@@ -1,6 +1,7 @@
 //! The calendar file of an order, with one entry for each day on which the holder's tickets admit.
 //!
-//! The entries of an order are numbered. A later file replaces each by the one with its number, and cancels those that are left over.
+//! The entries of an order are numbered. A later file replaces each by the one with its number, and cancels those that
+//! are left over.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -42,8 +43,8 @@ pub fn calendar_file(context: &Context, words: &Words<'_>, tickets: &[Page]) -> 
     Ok(file(valid.chain(lost).collect()))
 }
 
-/// A calendar file that cancels the entries of a holder whose last ticket was exchanged, refunded or resold. `None` if the event has no
-/// date.
+/// A calendar file that cancels the entries of a holder whose last ticket was exchanged, refunded or resold. `None` if
+/// the event has no date.
 ///
 /// # Errors
 /// A shard cannot be read.

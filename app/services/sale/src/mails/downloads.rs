@@ -23,8 +23,8 @@ use crate::orders::recipient::recipient_of;
 use crate::tickets::delivery::check_delivered;
 use crate::tickets::words::{Words, order_page};
 
-/// Renders the caller's valid tickets of a paid order as a PDF. Staff can name further orders in `query`, whose tickets are added to the
-/// same file.
+/// Renders the caller's valid tickets of a paid order as a PDF. Staff can name further orders in `query`, whose tickets
+/// are added to the same file.
 pub async fn tickets(
     context: &Context,
     caller: &Caller,
@@ -59,8 +59,8 @@ pub async fn tickets(
     written.ok_or_else(no_tickets)
 }
 
-/// Returns the event of an order as an iCalendar file. The order must be paid. If the event was cancelled, a refunded order also gets the
-/// file.
+/// Returns the event of an order as an iCalendar file. The order must be paid. If the event was cancelled, a refunded
+/// order also gets the file.
 pub async fn calendar(context: &Context, caller: &Caller, id: &str) -> Result<String, Problem> {
     let has_entry = |order: &Order, record: &EventRecord| {
         is_paid(order, record) || order.is_sold() && record.plan.rules.sale == Sale::Cancelled
@@ -80,8 +80,8 @@ pub async fn calendar(context: &Context, caller: &Caller, id: &str) -> Result<St
     written.ok_or_else(unknown)
 }
 
-/// Loads an order that the caller may see, and runs `write` on a blocking thread to produce a download. Fails with `NOT_PAID` unless
-/// `has_file` accepts the order.
+/// Loads an order that the caller may see, and runs `write` on a blocking thread to produce a download. Fails with
+/// `NOT_PAID` unless `has_file` accepts the order.
 async fn file<T: Send + 'static>(
     context: &Context,
     caller: &Caller,

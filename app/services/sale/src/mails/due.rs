@@ -1,7 +1,8 @@
-//! Supplies the mail worker with the emails that are due about a shard's orders. The shard's replicated state records which emails are due.
+//! Supplies the mail worker with the emails that are due about a shard's orders. The shard's replicated state records
+//! which emails are due.
 //!
-//! If a buyer has transferred tickets, the new holders get emails too (see the module `holders`). The holders' emails are queued before the
-//! buyer's email is recorded as finished, so that a crash cannot lose them.
+//! If a buyer has transferred tickets, the new holders get emails too (see the module `holders`). The holders' emails
+//! are queued before the buyer's email is recorded as finished, so that a crash cannot lose them.
 
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
@@ -29,8 +30,8 @@ use crate::tickets::words::{Words, order_page};
 pub struct OrderMails {
     context: Context,
     shard: ShardId,
-    /// Remembers which holders of transferred tickets already have an email in the outbox, so that they get no duplicate when the
-    /// corresponding email to the order's buyer is retried.
+    /// Remembers which holders of transferred tickets already have an email in the outbox, so that they get no
+    /// duplicate when the corresponding email to the order's buyer is retried.
     told: Mutex<BTreeSet<(MailId, BuyerId)>>,
 }
 
@@ -67,8 +68,9 @@ pub(super) fn not_now(problem: Problem) -> NoMessage {
 
 /// Writes the email that an order's buyer gets for `reason`.
 ///
-/// The errors `NoMessage::Never` and `NoMessage::NotWanted` mean that the email should be dropped. Before dropping it, the caller must make
-/// sure that the local replica of the people's store is up to date, because a stale replica may lack the buyer's email address.
+/// The errors `NoMessage::Never` and `NoMessage::NotWanted` mean that the email should be dropped. Before dropping it,
+/// the caller must make sure that the local replica of the people's store is up to date, because a stale replica may
+/// lack the buyer's email address.
 pub fn message(context: &Context, order: &Order, reason: MailReason) -> Result<Message, NoMessage> {
     // The order can be paid between the decision to send this email and the read of the order.
     if is_walk_in(context, order) || reason == MailReason::BankTransfer && order.is_sold() {
@@ -80,8 +82,8 @@ pub fn message(context: &Context, order: &Order, reason: MailReason) -> Result<M
     })?
 }
 
-/// Gathers the data for an email to `holder` about an order, such as the event and the recipient's profile. Passes that data to the
-/// callback `write` as [`Words`], and returns the callback's result.
+/// Gathers the data for an email to `holder` about an order, such as the event and the recipient's profile. Passes that
+/// data to the callback `write` as [`Words`], and returns the callback's result.
 pub(super) fn with_words<T>(
     context: &Context,
     order: &Order,
@@ -160,8 +162,8 @@ impl OrderMails {
         Ok(DueMails { ids, waiting, applied })
     }
 
-    /// Writes up to `max` emails that are due in this shard. Each email to a buyer is followed by the emails to the other holders of that
-    /// order's tickets.
+    /// Writes up to `max` emails that are due in this shard. Each email to a buyer is followed by the emails to the
+    /// other holders of that order's tickets.
     fn due_with_holders(&self, max: usize) -> Result<Vec<Message>, Problem> {
         let context = &self.context;
         let due: Vec<_> = context.read(self.shard, |ledger, _| {
@@ -285,7 +287,8 @@ impl MailSource for OrderMails {
 
     fn message(&self, id: MailId) -> BoxFuture<'_, Result<Message, NoMessage>> {
         async move {
-            // A clerk may have just corrected the address before resending, so a resent email always waits for the replica.
+            // A clerk may have just corrected the address before resending, so a resent email always waits for the
+            // replica.
             if id.reason != MailReason::Again {
                 let written = self.write(id).await;
                 if !matches!(written, Err(NoMessage::Never(_) | NoMessage::NotWanted)) {
@@ -301,11 +304,11 @@ impl MailSource for OrderMails {
         .boxed()
     }
 
-    /// Returns the unique part of an email's `Message-ID` header. It must be unique because email clients hide a message that repeats an
-    /// earlier id.
+    /// Returns the unique part of an email's `Message-ID` header. It must be unique because email clients hide a
+    /// message that repeats an earlier id.
     ///
-    /// The counters in `id` can repeat after a restore from a backup. Emails about changes and refunds therefore also include a hash of
-    /// their content.
+    /// The counters in `id` can repeat after a restore from a backup. Emails about changes and refunds therefore also
+    /// include a hash of their content.
     fn name(&self, id: &MailId) -> String {
         let MailId {
             order,
@@ -381,8 +384,8 @@ impl MailSource for OrderMails {
         self.context.backend.changed(self.shard, applied)
     }
 
-    /// Writes up to `max` of the shard's due emails for a preview, without sending them. The result includes the emails to holders of
-    /// transferred tickets, although these are not in the outbox yet.
+    /// Writes up to `max` of the shard's due emails for a preview, without sending them. The result includes the emails
+    /// to holders of transferred tickets, although these are not in the outbox yet.
     fn preview(&self, max: usize) -> BoxFuture<'_, Vec<Message>> {
         let messages = self.due_with_holders(max).unwrap_or_else(|problem| {
             tracing::warn!(why = problem.detail(), "the mails of a shard are not shown");

@@ -1,7 +1,8 @@
-//! Sentences that tell a ticket holder whether a ticket can be transferred, returned or resold. They appear on PDF tickets, on wallet
-//! passes and in emails.
+//! Sentences that tell a ticket holder whether a ticket can be transferred, returned or resold. They appear on PDF
+//! tickets, on wallet passes and in emails.
 //!
-//! The sentences describe the options at the time when the document is generated. For returns, the terms at the time of purchase apply.
+//! The sentences describe the options at the time when the document is generated. For returns, the terms at the time of
+//! purchase apply.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -14,8 +15,8 @@ use crate::events::holder_rules::end_of_resale;
 use crate::texts::TicketOptionTexts;
 use crate::tickets::words::Words;
 
-/// Builds the email paragraph that tells a ticket holder whether and until when the tickets can be transferred, returned or resold. The
-/// paragraph ends with the organizer's own refund policy.
+/// Builds the email paragraph that tells a ticket holder whether and until when the tickets can be transferred,
+/// returned or resold. The paragraph ends with the organizer's own refund policy.
 pub fn text(context: &Context, words: &Words<'_>) -> Result<String, Problem> {
     let details = &words.places.record().details;
     let (order, language, rules) = (words.order, words.profile.language, details.after_sale);

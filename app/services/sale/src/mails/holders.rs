@@ -1,8 +1,8 @@
 //! Emails to the holders of transferred tickets, when these tickets change or become void.
 //!
-//! An order records only which email is due to its buyer. The reason for that email determines which other holders are notified. The
-//! holders' emails are queued before the buyer's email is recorded as finished. After a change of leader, a holder may therefore get an
-//! email twice, but never misses an email.
+//! An order records only which email is due to its buyer. The reason for that email determines which other holders are
+//! notified. The holders' emails are queued before the buyer's email is recorded as finished. After a change of leader,
+//! a holder may therefore get an email twice, but never misses an email.
 
 use std::collections::BTreeMap;
 
@@ -55,8 +55,8 @@ pub(super) fn last_holder(context: &Context, order: &Order, place: u8) -> Result
     Ok(holder_and_revision(context, order, ticket)?.0)
 }
 
-/// The person whose tickets are in the buyer's emails and on the box office's printout: the owner of a corrected address if the
-/// correction has moved tickets to them, and otherwise the buyer.
+/// The person whose tickets are in the buyer's emails and on the box office's printout: the owner of a corrected
+/// address if the correction has moved tickets to them, and otherwise the buyer.
 pub fn customer_of(context: &Context, order: &Order) -> Result<BuyerId, Problem> {
     if order.is_by_office()
         && let Some(address) = corrected_recipient(context, order)?

@@ -241,14 +241,15 @@ fn framed(context: &Context, words: &Words<'_>, opening: Opening, mut details: V
     }
 }
 
-/// Whether the email goes to the order's buyer, and that buyer no longer holds all of the order's tickets, for example after a transfer.
+/// Whether the email goes to the order's buyer, and that buyer no longer holds all of the order's tickets, for example
+/// after a transfer.
 fn has_transferred(context: &Context, words: &Words<'_>) -> Result<bool, Problem> {
     let held = held_tickets(context, words.order, words.holder)?;
     Ok(words.for_buyer && held.len() < words.order.tickets().count())
 }
 
-/// Writes the sentences of an email that tell a ticket holder about changed seats and changed event details. If the recipient has no
-/// tickets left, the caller passes the sentence that says so in `none_left`.
+/// Writes the sentences of an email that tell a ticket holder about changed seats and changed event details. If the
+/// recipient has no tickets left, the caller passes the sentence that says so in `none_left`.
 fn changed(
     context: &Context,
     words: &Words<'_>,
@@ -278,8 +279,9 @@ fn changed(
     Ok(sentences.join(" "))
 }
 
-/// The sentence that the recipient's `count` remaining tickets stay valid. It states their price only if the recipient holds all of the
-/// order's tickets: an order's price of €100 would mislead a buyer who has transferred one of two tickets.
+/// The sentence that the recipient's `count` remaining tickets stay valid. It states their price only if the recipient
+/// holds all of the order's tickets: an order's price of €100 would mislead a buyer who has transferred one of two
+/// tickets.
 fn stay_valid(words: &Words<'_>, count: usize) -> String {
     let t = words.texts();
     match words.order.amount() {

@@ -16,7 +16,8 @@ use crate::email::{Block, Email};
 use crate::orders::held_tickets::held_tickets;
 use crate::tickets::words::Words;
 
-/// Renders an order's tickets as a PDF. `further` are the tickets of other orders, which are appended. `None` if there is no valid ticket.
+/// Renders an order's tickets as a PDF. `further` are the tickets of other orders, which are appended. `None` if there
+/// is no valid ticket.
 ///
 /// # Errors
 /// A shard cannot be read, or the file could not be written.
@@ -50,7 +51,8 @@ fn document<'a>(context: &Context, words: &Words<'_>, pages: Vec<Page>) -> Docum
     }
 }
 
-/// Writes the email about an order for `reason`, with its attachments: QR codes, the tickets as a PDF and a calendar file.
+/// Writes the email about an order for `reason`, with its attachments: QR codes, the tickets as a PDF and a calendar
+/// file.
 ///
 /// # Errors
 /// A shard cannot be read, or a file could not be written.

@@ -12,8 +12,8 @@ use people::{HouseId, PeopleCommand};
 use crate::brand::{Brand, Letterhead};
 use crate::email::Email;
 
-/// How long an email with transferred tickets may wait in the outbox before it is dropped. The recipient does not lose the tickets then,
-/// because they are also shown in the recipient's account.
+/// How long an email with transferred tickets may wait in the outbox before it is dropped. The recipient does not lose
+/// the tickets then, because they are also shown in the recipient's account.
 pub(super) const TICKETS_MS: u64 = 14 * 86_400_000;
 
 /// Encrypts an email about an event to the address `to` for the outbox. It gets its [`Letterhead`] when it is sent.
@@ -50,10 +50,11 @@ pub(super) fn with_letterhead(context: &Context, text: EventText) -> Message {
     Letterhead::of_event(context, &record, language.unwrap_or_default()).message(message.to, &email)
 }
 
-/// Queues an encrypted email (see [`people::Mail`]) in the outbox. The email counts towards the outbox quota of the event's house.
+/// Queues an encrypted email (see [`people::Mail`]) in the outbox. The email counts towards the outbox quota of the
+/// event's house.
 ///
-/// The email is dropped if it has not been sent by `until`. That time must be a deadline from a replicated log, or come from
-/// [`Context::mail_expiry`].
+/// The email is dropped if it has not been sent by `until`. That time must be a deadline from a replicated log, or come
+/// from [`Context::mail_expiry`].
 pub async fn queue_mail(
     context: &Context,
     event: EventId,

@@ -60,11 +60,12 @@ impl TicketWriter for HolderMails {
     }
 }
 
-/// Writes the email that delivers an order's transferred tickets to their new `holder`. For another `reason` than `Tickets`, it reports
-/// a change of tickets that the holder has already received.
+/// Writes the email that delivers an order's transferred tickets to their new `holder`. For another `reason` than
+/// `Tickets`, it reports a change of tickets that the holder has already received.
 ///
 /// # Errors
-/// `NoMessage::NotNow` if the email can be written later, and `NoMessage::Never` if the tickets are void or have another holder.
+/// `NoMessage::NotNow` if the email can be written later, and `NoMessage::Never` if the tickets are void or have
+/// another holder.
 pub(crate) fn message(
     context: &Context,
     order: OrderId,

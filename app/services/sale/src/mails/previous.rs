@@ -1,4 +1,5 @@
-//! Changes of an event and of seats since a purchase, with the old values, which buyers compare with their calendars and printed tickets.
+//! Changes of an event and of seats since a purchase, with the old values, which buyers compare with their calendars
+//! and printed tickets.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -33,8 +34,8 @@ impl Words<'_> {
         }
     }
 
-    /// Adds the value at the purchase to the value `now`, if they differ. After a change that was undone, it adds the undone value, of
-    /// which the holder was told.
+    /// Adds the value at the purchase to the value `now`, if they differ. After a change that was undone, it adds the
+    /// undone value, of which the holder was told.
     fn instead_of(&self, now: String, value: impl Fn(&EarlierFacts) -> Option<String>) -> String {
         let earlier = self.earlier_facts();
         let candidates = earlier.first().into_iter().chain(earlier.iter().rev());
@@ -45,8 +46,9 @@ impl Words<'_> {
         }
     }
 
-    /// Describes an order's latest change of seats, as in `Stalls F 12 → Stalls H 15`. Returns two texts: the first lists the moved tickets
-    /// of the email's recipient, and the second lists the moved tickets of other holders. A text is empty if it has no tickets to list.
+    /// Describes an order's latest change of seats, as in `Stalls F 12 → Stalls H 15`. Returns two texts: the first
+    /// lists the moved tickets of the email's recipient, and the second lists the moved tickets of other holders. A
+    /// text is empty if it has no tickets to list.
     pub fn changed_seats(&self, context: &Context) -> Result<[String; 2], Problem> {
         let (mut own, mut others) = (Vec::new(), Vec::new());
         let latest = self.order.moves().last();
@@ -81,8 +83,8 @@ impl Words<'_> {
         self.names_of(&places.collect::<Vec<_>>())
     }
 
-    /// The display names of the seats or standing areas at these positions of the order, as a list. A donation is named once, although each
-    /// step of its amount has a position.
+    /// The display names of the seats or standing areas at these positions of the order, as a list. A donation is named
+    /// once, although each step of its amount has a position.
     pub fn names_of(&self, places: &[u8]) -> String {
         let donation = |place: u8| {
             let (leg, _) = self.order.seat_at(place)?;

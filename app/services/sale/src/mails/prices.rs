@@ -19,7 +19,8 @@ pub fn amount_due(words: &Words<'_>) -> Block {
     }
 }
 
-/// The number of a paid order, and what was paid. The items are listed only if they add up to the payment and nothing was returned.
+/// The number of a paid order, and what was paid. The items are listed only if they add up to the payment and nothing
+/// was returned.
 pub(super) fn amount_paid(words: &Words<'_>, money: &MailMoney<'_>) -> Vec<Block> {
     let t = words.texts();
     let title = fill(t.order, &[&words.order_name()]);

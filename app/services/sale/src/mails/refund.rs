@@ -1,5 +1,5 @@
-//! Subjects and sentences of emails about returned tickets, refunds and failed payments. The amounts in these emails are calculated from
-//! the order's postings in the journal.
+//! Subjects and sentences of emails about returned tickets, refunds and failed payments. The amounts in these emails
+//! are calculated from the order's postings in the journal.
 
 use api_types::orders::currency;
 use api_types::problem::Problem;
@@ -61,7 +61,8 @@ impl<'a> MailMoney<'a> {
         })
     }
 
-    /// The sentence that states the paid and the refunded amount. `None` if nothing was paid, or if the recipient is not the buyer.
+    /// The sentence that states the paid and the refunded amount. `None` if nothing was paid, or if the recipient is
+    /// not the buyer.
     pub fn paid(&self) -> Option<String> {
         let (words, money) = (self.words, self.notice.money);
         let [paid, returned] = [money.paid, money.refunded()].map(|amount| words.amount(amount));
@@ -94,14 +95,15 @@ impl<'a> MailMoney<'a> {
         self.notice.money.refunded() > self.latest.total()
     }
 
-    /// The sentence that tells the holder of a transferred ticket that the refund goes to the buyer. `None` if nothing is refunded.
+    /// The sentence that tells the holder of a transferred ticket that the refund goes to the buyer. `None` if nothing
+    /// is refunded.
     pub fn for_holder(&self) -> Option<String> {
         let is_refunded = self.latest.total().is_positive() && !self.notice.is_disputed();
         is_refunded.then(|| self.words.texts().money_to_payer.to_owned())
     }
 
-    /// Subject and first paragraph of the email about a cancelled event. The paragraph mentions the refund only if the order is already
-    /// refunded; otherwise a second email reports the refund.
+    /// Subject and first paragraph of the email about a cancelled event. The paragraph mentions the refund only if the
+    /// order is already refunded; otherwise a second email reports the refund.
     pub fn cancelled(&self) -> Opening {
         let (words, t) = (self.words, self.words.texts());
         let money = if words.order.is_paid() {
@@ -115,7 +117,8 @@ impl<'a> MailMoney<'a> {
         Opening::new(self.subject(t.cancelled_subject), headline, opening)
     }
 
-    /// Subject and first paragraph of the email about the order's latest return: which tickets are void, and how much is refunded.
+    /// Subject and first paragraph of the email about the order's latest return: which tickets are void, and how much
+    /// is refunded.
     pub fn returned(&self, reason: MailReason) -> Opening {
         let (words, t, money) = (self.words, self.words.texts(), self.notice.money);
         let is_refunded = self.latest.total().is_positive() && !self.notice.is_disputed();
@@ -141,8 +144,9 @@ impl<'a> MailMoney<'a> {
         Opening::new(self.subject(subject), headline, opening)
     }
 
-    /// Extends an email's first paragraph with sentences about failed refunds and about money that is still owed to the buyer. If a refund
-    /// has failed, the subject is replaced to say so. An email to anyone other than the buyer is not changed.
+    /// Extends an email's first paragraph with sentences about failed refunds and about money that is still owed to the
+    /// buyer. If a refund has failed, the subject is replaced to say so. An email to anyone other than the buyer is not
+    /// changed.
     pub fn with_open_refunds(&self, reason: MailReason, opening: Opening) -> Opening {
         if !self.words.for_buyer {
             return opening;
@@ -170,8 +174,9 @@ impl<'a> MailMoney<'a> {
         fill(text, &[&self.words.dated_name()])
     }
 
-    /// Writes an email's sentences about the order's latest refund, any chargeback, and any store credit that was granted. Money that is
-    /// still owed to the buyer is left out. For example, if the box office has paid out €20 of a refund of €50, the sentences state €20.
+    /// Writes an email's sentences about the order's latest refund, any chargeback, and any store credit that was
+    /// granted. Money that is still owed to the buyer is left out. For example, if the box office has paid out €20 of a
+    /// refund of €50, the sentences state €20.
     fn refund(&self) -> String {
         let (words, t, latest) = (self.words, self.words.texts(), &self.latest);
         if !words.for_buyer {

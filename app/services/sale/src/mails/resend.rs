@@ -13,8 +13,8 @@ use super::outbox::queue_tickets;
 use crate::orders::held_tickets::find_with_tickets;
 use crate::orders::status;
 
-/// Queues the email with an order's tickets again. If the caller holds transferred tickets of the order, the email goes to the caller;
-/// otherwise it goes to the buyer. A request by staff is recorded in the audit log.
+/// Queues the email with an order's tickets again. If the caller holds transferred tickets of the order, the email goes
+/// to the caller; otherwise it goes to the buyer. A request by staff is recorded in the audit log.
 pub async fn resend_tickets(
     context: &Context,
     caller: &Caller,

@@ -37,8 +37,8 @@ const COLOURS: [[[u8; 3]; 2]; 8] = [
     [[0xab, 0x0b, 0x65], [0xff; 3]],
 ];
 
-/// The largest number of seats in a hall for which the map on a ticket shows the whole hall's seats. In a larger hall, the map shows only
-/// the seats of the block in which the ticket's seat is.
+/// The largest number of seats in a hall for which the map on a ticket shows the whole hall's seats. In a larger hall,
+/// the map shows only the seats of the block in which the ticket's seat is.
 const CHAIRS_MAX: usize = 3_000;
 
 /// The details of a ticket that an email shows apart from those of its [`Page`].
@@ -181,8 +181,8 @@ pub(super) fn pages_and_cards(context: &Context, words: &Words<'_>) -> Result<(V
     Ok((pages, cards))
 }
 
-/// The date and time that are printed on the tickets of a section. Tickets for up to three days show each day on its own line. Tickets for
-/// more days show a summary of the dates.
+/// The date and time that are printed on the tickets of a section. Tickets for up to three days show each day on its
+/// own line. Tickets for more days show a summary of the dates.
 fn when_on_page(words: &Words<'_>, section: SectionNo) -> String {
     let days = words.schedule_of(&[section]);
     match days.lines(words.profile.language) {
@@ -191,8 +191,8 @@ fn when_on_page(words: &Words<'_>, section: SectionNo) -> String {
     }
 }
 
-/// The sections in which the email's recipient holds valid tickets of the order. Sections that sell donations are included. The result is
-/// empty if the event has no areas.
+/// The sections in which the email's recipient holds valid tickets of the order. Sections that sell donations are
+/// included. The result is empty if the event has no areas.
 pub fn held_sections(context: &Context, words: &Words<'_>) -> Result<Vec<SectionNo>, Problem> {
     let (order, mut sections) = (words.order, Vec::new());
     if !words.places.record().plan.has_areas() || !order.is_paid() {
@@ -207,8 +207,8 @@ pub fn held_sections(context: &Context, words: &Words<'_>) -> Result<Vec<Section
     Ok(sections)
 }
 
-/// The event days on which the tickets of an email's recipient are valid. If the recipient holds no ticket of the order, returns the days
-/// of the whole order.
+/// The event days on which the tickets of an email's recipient are valid. If the recipient holds no ticket of the
+/// order, returns the days of the whole order.
 pub fn held_schedule<'a>(context: &Context, words: &Words<'a>) -> Result<Schedule<'a>, Problem> {
     Ok(match &held_sections(context, words)?[..] {
         [] => words.schedule(),
@@ -220,7 +220,8 @@ pub fn held_schedule<'a>(context: &Context, words: &Words<'a>) -> Result<Schedul
 struct WrittenPlace {
     /// The short name of the seat or standing area, such as `F 12`, which is printed in large type on the ticket.
     label: String,
-    /// The full name, such as `Stalls F 12`. It has no non-breaking spaces, so that a search in emails and calendars finds it.
+    /// The full name, such as `Stalls F 12`. It has no non-breaking spaces, so that a search in emails and calendars
+    /// finds it.
     name: String,
     /// Captions and values that are printed beside the label, such as block, row and seat.
     facts: Vec<(&'static str, String)>,

@@ -1,5 +1,5 @@
-//! The rule for companion tickets, which admit a person who accompanies a wheelchair user. For each companion ticket, an order must contain
-//! one wheelchair space and one ticket of another type.
+//! The rule for companion tickets, which admit a person who accompanies a wheelchair user. For each companion ticket,
+//! an order must contain one wheelchair space and one ticket of another type.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -21,7 +21,8 @@ pub struct Party {
 }
 
 impl Party {
-    /// Adds one ticket to the counts of wheelchair spaces, companion tickets and other tickets. `seat` is `None` in a standing section.
+    /// Adds one ticket to the counts of wheelchair spaces, companion tickets and other tickets. `seat` is `None` in a
+    /// standing section.
     pub fn add(&mut self, record: &EventRecord, (section, seat): (SectionNo, Option<SeatNo>), ticket_type: u8) {
         let layout = record.plan.section(section).map(|section| &section.layout);
         if let (Some(Layout::Seated(grid)), Some(seat)) = (layout, seat) {
@@ -35,15 +36,15 @@ impl Party {
         }
     }
 
-    /// The number of companion tickets for which the order has no wheelchair user. Each wheelchair user is counted as one wheelchair space
-    /// together with one ticket that is not a companion ticket.
+    /// The number of companion tickets for which the order has no wheelchair user. Each wheelchair user is counted as
+    /// one wheelchair space together with one ticket that is not a companion ticket.
     pub fn unaccompanied(&self) -> usize {
         self.companions.saturating_sub(self.wheelchairs.min(self.others))
     }
 }
 
-/// Refuses to return or resell the tickets `leaving` if the order would then keep a companion ticket without the ticket of the wheelchair
-/// user whom the companion accompanies.
+/// Refuses to return or resell the tickets `leaving` if the order would then keep a companion ticket without the ticket
+/// of the wheelchair user whom the companion accompanies.
 pub fn check_leaving(
     context: &Context,
     record: &EventRecord,
@@ -81,7 +82,8 @@ pub fn check_leaving(
     }
 }
 
-/// Refuses a change of tickets that increases the number of companions without a wheelchair user. `order` is `None` for a new order.
+/// Refuses a change of tickets that increases the number of companions without a wheelchair user. `order` is `None` for
+/// a new order.
 pub fn check_change(
     record: &EventRecord,
     order: Option<&Order>,

@@ -10,11 +10,12 @@ use ledger::orders::Order;
 
 use super::conditions::Place;
 
-/// Checks that the caller may change an order so that it has the complimentary tickets `after`. `before` is the order before the change.
+/// Checks that the caller may change an order so that it has the complimentary tickets `after`. `before` is the order
+/// before the change.
 ///
-/// Staff with the right `orders` may issue any complimentary ticket. Other callers may only replace an existing complimentary ticket with a
-/// ticket for the same event and with the same or a lower list price. For example, a cashier can move a guest from a seat of €40 to a seat
-/// of €30, but not to a seat of €50 or to another date.
+/// Staff with the right `orders` may issue any complimentary ticket. Other callers may only replace an existing
+/// complimentary ticket with a ticket for the same event and with the same or a lower list price. For example, a
+/// cashier can move a guest from a seat of €40 to a seat of €30, but not to a seat of €50 or to another date.
 pub fn require_right(
     context: &Context,
     caller: &Caller,
@@ -43,8 +44,8 @@ pub fn require_right(
     })
 }
 
-/// Returns the list prices of the tickets in `places`, highest first. If `are_extras` is true, only extras such as parking are included.
-/// Otherwise, only admission tickets are included.
+/// Returns the list prices of the tickets in `places`, highest first. If `are_extras` is true, only extras such as
+/// parking are included. Otherwise, only admission tickets are included.
 fn list_prices(record: &EventRecord, places: &[Place], are_extras: bool) -> Vec<Option<Money>> {
     let plan = &record.plan;
     let places = places.iter().filter(|it| plan.is_extra(it.0) == are_extras);

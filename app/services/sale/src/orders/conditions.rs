@@ -1,9 +1,10 @@
-//! Purchase conditions for tickets. A ticket type may be limited to certain sections, an extra may require an admission ticket, and a
-//! child's ticket may require an adult's ticket.
+//! Purchase conditions for tickets. A ticket type may be limited to certain sections, an extra may require an admission
+//! ticket, and a child's ticket may require an adult's ticket.
 //!
-//! The required ticket ([`Need`]) can be in the same order, or can be a paid ticket that the buyer already holds. The ledger does not
-//! enforce these requirements (ADR 0137). This module therefore checks them again before a payment, and before a ticket is returned, resold
-//! or transferred. The checks are not atomic, so simultaneous requests can get around them.
+//! The required ticket ([`Need`]) can be in the same order, or can be a paid ticket that the buyer already holds. The
+//! ledger does not enforce these requirements (ADR 0137). This module therefore checks them again before a payment, and
+//! before a ticket is returned, resold or transferred. The checks are not atomic, so simultaneous requests can get
+//! around them.
 
 use std::collections::BTreeMap;
 
@@ -36,8 +37,9 @@ impl Need {
         }
     }
 
-    /// Whether a ticket lacks the accompanying ticket that this requirement demands, such as an adult's ticket for a child's ticket. The
-    /// ticket is given by its section and type. `others` are the tickets that could meet the requirement.
+    /// Whether a ticket lacks the accompanying ticket that this requirement demands, such as an adult's ticket for a
+    /// child's ticket. The ticket is given by its section and type. `others` are the tickets that could meet the
+    /// requirement.
     fn is_unmet(self, record: &EventRecord, (section, kind): Place, others: &[Place]) -> bool {
         let details = &record.details;
         let mut admissions = others.iter().filter(|it| !record.plan.is_extra(it.0));
@@ -108,8 +110,8 @@ pub fn check_types(
     Ok(())
 }
 
-/// Checks that the tickets of an unpaid order meet the requirements `needs`. The buyer's other tickets are read only if the order alone
-/// does not meet them.
+/// Checks that the tickets of an unpaid order meet the requirements `needs`. The buyer's other tickets are read only if
+/// the order alone does not meet them.
 pub async fn check_order(
     context: &Context,
     record: &EventRecord,
@@ -132,8 +134,9 @@ pub async fn check_order(
     unmet(&all).map_or(Ok(()), Err)
 }
 
-/// Checks before a payment that an order's extras have the admission ticket that they require, and that its children's tickets have an
-/// adult's ticket. Extras in a box office order are not checked, because the clerk can see the customer's admission ticket.
+/// Checks before a payment that an order's extras have the admission ticket that they require, and that its children's
+/// tickets have an adult's ticket. Extras in a box office order are not checked, because the clerk can see the
+/// customer's admission ticket.
 pub(crate) async fn check_payment(context: &Context, order: &Order) -> Result<(), Problem> {
     let record = context.event(order.event)?;
     let applies = |need: &Need| need.exists_at(&record) && (*need == Need::Adult || !order.is_by_office());
@@ -144,8 +147,9 @@ pub(crate) async fn check_payment(context: &Context, order: &Order) -> Result<()
     check_order(context, &record, order.buyer, &places_of(order), &needs).await
 }
 
-/// Refuses a return, seat change or exchange that would leave `holder` with more tickets that lack a required ticket, such as a child's
-/// ticket without an adult's ticket. For this check, all tickets of `order` count as the holder's, even if they were transferred.
+/// Refuses a return, seat change or exchange that would leave `holder` with more tickets that lack a required ticket,
+/// such as a child's ticket without an adult's ticket. For this check, all tickets of `order` count as the holder's,
+/// even if they were transferred.
 pub async fn check_change(
     context: &Context,
     record: &EventRecord,
@@ -162,8 +166,8 @@ pub async fn check_change(
     holdings.check_leaving(record, &Need::ALL, |id, _| leaving.contains(&id), added)
 }
 
-/// Refuses to transfer the tickets `leaving`, or to list them for resale, if the holder would keep a ticket that depends on them. For
-/// example, a holder cannot resell the only adult's ticket and keep a child's ticket.
+/// Refuses to transfer the tickets `leaving`, or to list them for resale, if the holder would keep a ticket that
+/// depends on them. For example, a holder cannot resell the only adult's ticket and keep a child's ticket.
 ///
 /// - Tickets that are already offered to the same `destination` count as leaving too.
 /// - A child's ticket that is listed for resale counts as kept, because the adult's ticket may sell first.
@@ -193,9 +197,9 @@ pub async fn check_handover(
     Ok(())
 }
 
-/// Refuses to complete the transfer of the tickets `accepted` if `sender` would be left with a child's ticket but no adult's ticket. This
-/// can happen even if the original offer was valid, because the recipient can accept only some tickets, and the sender can cancel a part of
-/// the transfer.
+/// Refuses to complete the transfer of the tickets `accepted` if `sender` would be left with a child's ticket but no
+/// adult's ticket. This can happen even if the original offer was valid, because the recipient can accept only some
+/// tickets, and the sender can cancel a part of the transfer.
 pub async fn check_acceptance(
     context: &Context,
     record: &EventRecord,
@@ -212,8 +216,8 @@ pub async fn check_acceptance(
     holdings.check_leaving(record, &[Need::Adult], |id, _| accepted.contains(&id), &[])
 }
 
-/// Where a ticket is about to go: to a resale buyer, or to the recipient of a transfer. The ticket stays valid for its current holder until
-/// it is sold or accepted.
+/// Where a ticket is about to go: to a resale buyer, or to the recipient of a transfer. The ticket stays valid for its
+/// current holder until it is sold or accepted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Destination {
     Resale,
@@ -222,15 +226,16 @@ pub enum Destination {
 
 /// The tickets that a person holds or is paying for at one event.
 struct Holdings {
-    /// The person's valid tickets, each with its section and ticket type. A ticket also has a `Destination` if it is listed for resale or
-    /// offered to another person.
+    /// The person's valid tickets, each with its section and ticket type. A ticket also has a `Destination` if it is
+    /// listed for resale or offered to another person.
     tickets: BTreeMap<TicketId, (Place, Option<Destination>)>,
     /// The tickets of each of the person's orders whose payment is in progress, or that waits for a bank transfer.
     in_payment: Vec<Vec<Place>>,
-    /// The valid children's tickets that this person has bought and transferred to other people, grouped by their current holder.
+    /// The valid children's tickets that this person has bought and transferred to other people, grouped by their
+    /// current holder.
     transferred: BTreeMap<BuyerId, Vec<Place>>,
-    /// The children's tickets that this person has transferred to people who hold no adult's ticket. These tickets still depend on this
-    /// person's adult's ticket. [`Self::add_dependants`] fills the field.
+    /// The children's tickets that this person has transferred to people who hold no adult's ticket. These tickets
+    /// still depend on this person's adult's ticket. [`Self::add_dependants`] fills the field.
     dependants: Vec<Place>,
 }
 
@@ -241,19 +246,21 @@ impl Holdings {
         meant.map(|(_, (place, _))| *place).collect()
     }
 
-    /// Whether the ticket `id` must be treated as kept by its holder, although it is offered for transfer or resale (`to`).
+    /// Whether the ticket `id` must be treated as kept by its holder, although it is offered for transfer or resale
+    /// (`to`).
     ///
-    /// This is true only for a child's ticket that is listed for resale, when `need` is the rule that a child needs an adult. The adult's
-    /// ticket could sell first and leave the child's ticket alone.
+    /// This is true only for a child's ticket that is listed for resale, when `need` is the rule that a child needs an
+    /// adult. The adult's ticket could sell first and leave the child's ticket alone.
     fn outlasts(&self, record: &EventRecord, need: Need, id: TicketId, to: Destination) -> bool {
         let kind = self.tickets.get(&id).map(|((_, kind), _)| *kind);
         (need, to) == (Need::Adult, Destination::Resale) && kind.is_some_and(|it| is_child(record, it))
     }
 
-    /// Finds the children's tickets that this person has transferred to people who hold no adult's ticket, and stores them in `dependants`.
+    /// Finds the children's tickets that this person has transferred to people who hold no adult's ticket, and stores
+    /// them in `dependants`.
     ///
-    /// `recipient` is the person to whom tickets are about to be transferred, if any. Children's tickets that `recipient` holds are
-    /// skipped, because an adult's ticket may be transferred to join them.
+    /// `recipient` is the person to whom tickets are about to be transferred, if any. Children's tickets that
+    /// `recipient` holds are skipped, because an adult's ticket may be transferred to join them.
     async fn add_dependants(
         &mut self,
         context: &Context,
@@ -271,9 +278,9 @@ impl Holdings {
         Ok(())
     }
 
-    /// Refuses a change of the holder's tickets if it leaves more tickets with an unmet requirement, such as a child's ticket without an
-    /// adult's. The holder's pending resale listings and transfers can still go either way, so the change is checked twice: as if all were
-    /// cancelled, and as if all were completed.
+    /// Refuses a change of the holder's tickets if it leaves more tickets with an unmet requirement, such as a child's
+    /// ticket without an adult's. The holder's pending resale listings and transfers can still go either way, so the
+    /// change is checked twice: as if all were cancelled, and as if all were completed.
     fn check_leaving(
         &self,
         record: &EventRecord,
@@ -295,9 +302,9 @@ impl Holdings {
         Ok(())
     }
 
-    /// Refuses a change of a person's paid tickets if it increases the number of tickets that do not meet the requirement `need`. An
-    /// example of a requirement is that an extra needs an admission ticket. `before` and `after` are the person's paid tickets before and
-    /// after the change.
+    /// Refuses a change of a person's paid tickets if it increases the number of tickets that do not meet the
+    /// requirement `need`. An example of a requirement is that an extra needs an admission ticket. `before` and `after`
+    /// are the person's paid tickets before and after the change.
     fn compare(&self, record: &EventRecord, need: Need, before: &[Place], after: &[Place]) -> Result<(), Problem> {
         // A payment can fail, so its places meet only the needs of their own order.
         let unmet = |paid: &[Place]| {
@@ -322,8 +329,9 @@ impl Holdings {
         })
     }
 
-    /// Reads the tickets that `person` holds or is paying for at an event, after the local replicas have caught up. If the order `whole` is
-    /// given, all of its tickets count as the person's tickets, even if they were transferred to other people.
+    /// Reads the tickets that `person` holds or is paying for at an event, after the local replicas have caught up. If
+    /// the order `whole` is given, all of its tickets count as the person's tickets, even if they were transferred to
+    /// other people.
     async fn read(
         context: &Context,
         record: &EventRecord,

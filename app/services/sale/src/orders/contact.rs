@@ -28,8 +28,8 @@ pub fn contact(context: &Context, buyer: BuyerId) -> Option<Contact> {
     context.open_profile(&person.profile).ok().map(contact_of)
 }
 
-/// The name and email address of a buyer or ticket holder, as they are shown for one order. They can differ from the person's own profile,
-/// see [`Context::order_profile`].
+/// The name and email address of a buyer or ticket holder, as they are shown for one order. They can differ from the
+/// person's own profile, see [`Context::order_profile`].
 pub fn order_contact(context: &Context, person: BuyerId, order: OrderId) -> Option<Contact> {
     context.order_profile(person, order).ok()?.map(contact_of)
 }

@@ -5,8 +5,8 @@ use base::Context;
 use ledger::orders::Order;
 use ledger::{EventId, ShardId};
 
-/// Calls `visit` for each order of a shard that is not closed, in no particular order. Commands are applied during the scan, so it may
-/// miss an order that is opened or ends meanwhile.
+/// Calls `visit` for each order of a shard that is not closed, in no particular order. Commands are applied during the
+/// scan, so it may miss an order that is opened or ends meanwhile.
 pub fn every_order(context: &Context, shard: ShardId, mut visit: impl FnMut(&Order)) -> Result<(), Problem> {
     let mut part = 0;
     while context.read(shard, |ledger, _| ledger.visit_orders(part, &mut visit))? {
@@ -15,8 +15,8 @@ pub fn every_order(context: &Context, shard: ShardId, mut visit: impl FnMut(&Ord
     Ok(())
 }
 
-/// Calls `visit` for each order of one event in a shard, without scanning other events. Like [`every_order`], it skips closed orders
-/// and may miss concurrent changes.
+/// Calls `visit` for each order of one event in a shard, without scanning other events. Like [`every_order`], it skips
+/// closed orders and may miss concurrent changes.
 pub fn orders_of_event(
     context: &Context,
     shard: ShardId,

@@ -1,6 +1,6 @@
-//! Lookup of an order by its id. The id names the order's home shard, so one read of this node's replica of that shard is normally enough.
-//! If the order was just created through another node, the replica may not have it yet. The replica then catches up with the leader (Raft's
-//! ReadIndex).
+//! Lookup of an order by its id. The id names the order's home shard, so one read of this node's replica of that shard
+//! is normally enough. If the order was just created through another node, the replica may not have it yet. The replica
+//! then catches up with the leader (Raft's ReadIndex).
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -19,8 +19,8 @@ use tokio::time::Instant;
 use super::recipient::{corrected_recipient, is_recipient_erased};
 use super::reservation;
 
-/// How long a request waits for a new order's home shard to record that all of the order's seats are held. The wait is needed because the
-/// buyer gets the response to a hold request before that record is written.
+/// How long a request waits for a new order's home shard to record that all of the order's seats are held. The wait is
+/// needed because the buyer gets the response to a hold request before that record is written.
 pub(crate) const HELD_WITHIN: Duration = Duration::from_secs(2);
 
 pub enum FoundOrder {
@@ -115,7 +115,8 @@ pub(super) async fn home(context: &SaleContext, order: OrderId) -> Result<ShardI
     exists.then(|| order.home()).ok_or_else(unknown)
 }
 
-/// Finds an order without checking the caller's rights. With `linearizable` the result includes everything that any node acknowledged before this call.
+/// Finds an order without checking the caller's rights. With `linearizable` the result includes everything that any
+/// node acknowledged before this call.
 pub async fn find(context: &Context, order: OrderId, linearizable: bool) -> Result<FoundOrder, Problem> {
     let home = home(context, order).await?;
     if !linearizable {
@@ -153,9 +154,9 @@ pub(crate) async fn find_as_customer(context: &Context, id: &str, person: BuyerI
     wait_until_held(context, found.id(), found.buyer()).await
 }
 
-/// Whether `person` is the order's customer, who is normally its buyer. If a clerk has opened the order and corrected its address, the
-/// buyer may be a stranger. The owner of the new address then takes their place when the order is sold. Until then only clerks handle
-/// it, because an online payment would give the tickets to the buyer.
+/// Whether `person` is the order's customer, who is normally its buyer. If a clerk has opened the order and corrected
+/// its address, the buyer may be a stranger. The owner of the new address then takes their place when the order is
+/// sold. Until then only clerks handle it, because an online payment would give the tickets to the buyer.
 pub fn is_customer(context: &Context, found: &FoundOrder, person: BuyerId) -> Result<bool, Problem> {
     if let FoundOrder::Open(order) = found
         && reservation::is_by_clerk(context, order)
@@ -212,7 +213,8 @@ async fn find_of(context: &Context, order: OrderId, buyer: BuyerId) -> Result<Fo
     }
 }
 
-/// Finds an order and its event, without checking the caller's rights. With `linearizable`, the local replica catches up first.
+/// Finds an order and its event, without checking the caller's rights. With `linearizable`, the local replica catches
+/// up first.
 pub(crate) async fn with_event(
     context: &Context,
     id: &str,
@@ -232,8 +234,8 @@ pub(crate) async fn find_with_event(context: &Context, id: &str) -> Result<(Foun
     with_event(context, id, false).await
 }
 
-/// Finds an order and its event if the caller may see the order. The caller must be the order's customer, or have the right `task` at the
-/// event's house. With `linearizable`, the local replica catches up before the read.
+/// Finds an order and its event if the caller may see the order. The caller must be the order's customer, or have the
+/// right `task` at the event's house. With `linearizable`, the local replica catches up before the read.
 pub async fn find_visible(
     context: &Context,
     id: &str,
@@ -250,8 +252,8 @@ pub async fn find_visible(
     }
 }
 
-/// Finds an order for a request that changes its price. A buyer may change only their own orders. Staff may change only orders that the box
-/// office has opened.
+/// Finds an order for a request that changes its price. A buyer may change only their own orders. Staff may change only
+/// orders that the box office has opened.
 pub(crate) async fn find_to_price(context: &Context, id: &str, caller: &Caller) -> Result<Box<Order>, Problem> {
     let is_buyer = caller.role == Role::Buyer;
     let found = if is_buyer {

@@ -14,8 +14,8 @@ use ledger::{BuyerId, TicketId, Timestamp};
 use super::find::{FoundOrder, find_with_event, is_customer, unknown as unknown_order};
 use super::own_sale::may_hand_out;
 
-/// Returns the current holder of a ticket and the revision of its ticket code. Both come from a single read, so that the new code after a
-/// transfer is never shown to the previous holder.
+/// Returns the current holder of a ticket and the revision of its ticket code. Both come from a single read, so that
+/// the new code after a transfer is never shown to the previous holder.
 ///
 /// # Errors
 /// `NOT_READY` if the ticket results from a change of seats that the ticket's shard has not applied yet.
@@ -64,8 +64,8 @@ pub async fn find_to_hand_out(
     }
 }
 
-/// Finds an order from which the caller may get tickets: as its buyer, as the holder of a transferred ticket, or as staff. Also returns
-/// the person whose tickets the caller gets: the caller, or for staff the order's buyer.
+/// Finds an order from which the caller may get tickets: as its buyer, as the holder of a transferred ticket, or as
+/// staff. Also returns the person whose tickets the caller gets: the caller, or for staff the order's buyer.
 pub async fn find_with_tickets(
     context: &Context,
     id: &str,
@@ -79,7 +79,8 @@ pub async fn find_with_tickets(
     let (found, record) = find_with_event(context, id).await?;
     let person = caller.person;
     let is_own = match &found {
-        // A buyer who is not the customer is refused even if they still hold a ticket, because callers give the buyer the whole order.
+        // A buyer who is not the customer is refused even if they still hold a ticket, because callers give the buyer
+        // the whole order.
         found if found.buyer() == person => is_customer(context, found, person)?,
         FoundOrder::Open(order) => !held_tickets(context, order, person)?.is_empty(),
         FoundOrder::Closed(_) => false,
@@ -91,8 +92,8 @@ pub async fn find_with_tickets(
     }
 }
 
-/// If another buyer is holding the seat of a ticket that is listed for resale, returns the time at which that hold expires. `None` if no
-/// other buyer holds the seat, or if the ticket is for general admission.
+/// If another buyer is holding the seat of a ticket that is listed for resale, returns the time at which that hold
+/// expires. `None` if no other buyer holds the seat, or if the ticket is for general admission.
 pub fn reserved_until(context: &Context, ticket: &Ticket) -> Result<Option<Timestamp>, Problem> {
     let leg = context.read(ticket.id.shard(), |ledger, _| {
         ledger.seats().leg_of_seat(ticket.section, ticket.seat?)

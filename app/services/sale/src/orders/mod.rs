@@ -1,4 +1,5 @@
-//! Finding, showing and cancelling orders. If the caller may not see an order, the response is the same as if the order did not exist.
+//! Finding, showing and cancelling orders. If the caller may not see an order, the response is the same as if the order
+//! did not exist.
 
 pub mod answers;
 pub mod cancel;

@@ -1,7 +1,8 @@
 //! Reads along the exchanges of an order's tickets, across shards and archived events.
 //!
-//! An exchange moves money from an earlier order to a later order. A chargeback, or a refund in the payment provider's dashboard, is called
-//! a *loss*, and is passed on to the later orders (ADR 0111). [`crate::outflows`] holds their payouts until then.
+//! An exchange moves money from an earlier order to a later order. A chargeback, or a refund in the payment provider's
+//! dashboard, is called a *loss*, and is passed on to the later orders (ADR 0111). [`crate::outflows`] holds their
+//! payouts until then.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -13,8 +14,8 @@ use ledger::{EventId, Ledger, Money, OrderId};
 
 use super::credit_balances::Unspent;
 
-/// The maximum number of times that a ticket can be exchanged in a row. Before a refund, all earlier orders in a ticket's chain of
-/// exchanges are read, and each read may have to open an archived event. The limit bounds that work.
+/// The maximum number of times that a ticket can be exchanged in a row. Before a refund, all earlier orders in a
+/// ticket's chain of exchanges are read, and each read may have to open an archived event. The limit bounds that work.
 pub(crate) const ORIGINS_MAX: usize = 16;
 
 /// The way in which a buyer has got money back at the payment provider without a refund by Usher.
@@ -40,14 +41,14 @@ pub async fn check_chain_length(context: &Context, order: &Order) -> Result<(), 
     Err(Problem::field("event_id", detail).with("max", ORIGINS_MAX))
 }
 
-/// Returns links to the new orders for which tickets of `order` were exchanged, so that chargebacks and refunds in the provider's dashboard
-/// can be passed on to them.
+/// Returns links to the new orders for which tickets of `order` were exchanged, so that chargebacks and refunds in the
+/// provider's dashboard can be passed on to them.
 pub(crate) fn later_exchanges(order: &Order) -> Vec<ExchangeLink> {
     order.later_exchanges().copied().collect()
 }
 
-/// Links to the new orders for which tickets of a disputed order were exchanged ([`later_exchanges`]); empty if the order is not disputed.
-/// The list is final, because a disputed order allows no further exchanges.
+/// Links to the new orders for which tickets of a disputed order were exchanged ([`later_exchanges`]); empty if the
+/// order is not disputed. The list is final, because a disputed order allows no further exchanges.
 pub(crate) fn disputed_exchanges(ledger: &Ledger, order: &Order) -> Vec<ExchangeLink> {
     if ledger.is_disputed(order.id) {
         later_exchanges(order)
@@ -56,9 +57,9 @@ pub(crate) fn disputed_exchanges(ledger: &Ledger, order: &Order) -> Vec<Exchange
     }
 }
 
-/// Reads, for each exchange of an order's tickets, what has become of the money that went to the new order. Of €50, for example, €30 may
-/// pay for a valid ticket and €20 may be owed to the buyer or have become store credit. A command that records a chargeback or a dashboard
-/// refund needs these amounts.
+/// Reads, for each exchange of an order's tickets, what has become of the money that went to the new order. Of €50, for
+/// example, €30 may pay for a valid ticket and €20 may be owed to the buyer or have become store credit. A command that
+/// records a chargeback or a dashboard refund needs these amounts.
 pub async fn carried_money(context: &Context, id: OrderId, loss: Loss) -> Result<Vec<CarriedMoney>, Problem> {
     let found = context.read(id.home(), |ledger, _| {
         ledger.order(id).map(|it| (later_exchanges(it), own_credit(ledger, it)))
@@ -70,11 +71,12 @@ pub async fn carried_money(context: &Context, id: OrderId, loss: Loss) -> Result
     money_of(context, links, loss, &mut unspent).await
 }
 
-/// Checks whether an order's chargebacks have to be redistributed between the order and the new orders for which its tickets were exchanged
-/// (`links`, from [`disputed_exchanges`]). If so, returns the amounts that the redistribution needs, see [`carried_money`].
+/// Checks whether an order's chargebacks have to be redistributed between the order and the new orders for which its
+/// tickets were exchanged (`links`, from [`disputed_exchanges`]). If so, returns the amounts that the redistribution
+/// needs, see [`carried_money`].
 ///
-/// For example, a chargeback of €50 was assigned to a new order. A refund of €50 in the original order then fails, so the house owes the
-/// buyer €50. The chargeback now has to be moved to the original order, where it cancels that debt.
+/// For example, a chargeback of €50 was assigned to a new order. A refund of €50 in the original order then fails, so
+/// the house owes the buyer €50. The chargeback now has to be moved to the original order, where it cancels that debt.
 pub(crate) async fn misplaced_dispute(
     context: &Context,
     event: EventId,
@@ -95,7 +97,8 @@ fn own_credit(ledger: &Ledger, order: &Order) -> Option<(Account, Money)> {
     Some((ledger.granted_to(order)?, ledger.carried_money(order, &[]).credited))
 }
 
-/// A refund covers credit before valid tickets only as far as it can withdraw it, so for refunds, spent credit is left out.
+/// A refund covers credit before valid tickets only as far as it can withdraw it, so for refunds, spent credit is left
+/// out.
 pub(crate) fn money_of<'a>(
     context: &'a Context,
     links: Vec<ExchangeLink>,

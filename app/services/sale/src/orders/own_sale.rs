@@ -1,5 +1,5 @@
-//! Access of counter staff to their own sales: a member with the right to sell, but not to read tickets, may still hand out the tickets
-//! and receipts of orders that they have sold.
+//! Access of counter staff to their own sales: a member with the right to sell, but not to read tickets, may still hand
+//! out the tickets and receipts of orders that they have sold.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -10,8 +10,8 @@ use ledger::OrderId;
 
 use super::held_tickets::held_tickets;
 
-/// Whether the caller may hand out an order's documents: they have the right `task` for the event, or have sold the order at the
-/// counter.
+/// Whether the caller may hand out an order's documents: they have the right `task` for the event, or have sold the
+/// order at the counter.
 pub async fn may_hand_out(
     context: &Context,
     caller: &Caller,
@@ -26,8 +26,8 @@ pub async fn may_hand_out(
     Ok(may_sell && has_sold(context, caller, order).await?)
 }
 
-/// Whether the audit log shows that the caller has sold this order at the box office counter. The result is always false if the buyer no
-/// longer holds all of the order's tickets, for example after a transfer.
+/// Whether the audit log shows that the caller has sold this order at the box office counter. The result is always
+/// false if the buyer no longer holds all of the order's tickets, for example after a transfer.
 async fn has_sold(context: &Context, caller: &Caller, id: OrderId) -> Result<bool, Problem> {
     let order = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?;
     let Some(order) = order.filter(|order| order.is_by_office()) else {

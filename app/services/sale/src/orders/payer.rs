@@ -7,8 +7,8 @@ use payments::{FindPayer, Payer};
 
 use super::recipient::recipient_of;
 
-/// Creates the callback that looks up a buyer's language and email address for the payment provider. The address is the one to which the
-/// order's emails go.
+/// Creates the callback that looks up a buyer's language and email address for the payment provider. The address is the
+/// one to which the order's emails go.
 pub fn find_payer(context: &Context) -> Arc<FindPayer> {
     let context = context.clone();
     Arc::new(move |buyer, order| {

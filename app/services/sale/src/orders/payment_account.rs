@@ -1,5 +1,5 @@
-//! Choice of the provider account for a new payment: the house's primary account, or its fallback if the primary one is unreachable or
-//! at its rate limit (ADR 0138).
+//! Choice of the provider account for a new payment: the house's primary account, or its fallback if the primary one is
+//! unreachable or at its rate limit (ADR 0138).
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,17 +17,17 @@ use payments::Account;
 use super::find::FoundOrder;
 use crate::bank_transfer::offer::admission_rate_of_waiting;
 
-/// A payment counts as late if the provider has not answered it within this time. The time covers a bank's authorization and usually one
-/// retry after a lost response.
+/// A payment counts as late if the provider has not answered it within this time. The time covers a bank's
+/// authorization and usually one retry after a lost response.
 const ANSWER_MS: u64 = 3_000;
-/// The threshold at which a payment provider account is treated as rate-limited. It is compared with the summed delay, in milliseconds, of
-/// the account's payments whose response is overdue ([`AccountLoad::late_ms`]).
+/// The threshold at which a payment provider account is treated as rate-limited. It is compared with the summed delay,
+/// in milliseconds, of the account's payments whose response is overdue ([`AccountLoad::late_ms`]).
 const LATE_MS_MAX: u64 = 10_000;
-/// Maximum age of an unanswered payment that still counts towards the load of its payment provider account. Without this limit, one stuck
-/// payment could divert new payments to the fallback account for ever.
+/// Maximum age of an unanswered payment that still counts towards the load of its payment provider account. Without
+/// this limit, one stuck payment could divert new payments to the fallback account for ever.
 const AGE_MS_MAX: u64 = 3_600_000;
-/// The maximum number of overdue payments per shard that are examined to measure the load of the payment provider accounts. The limit keeps
-/// the read of each shard short.
+/// The maximum number of overdue payments per shard that are examined to measure the load of the payment provider
+/// accounts. The limit keeps the read of each shard short.
 const PAYMENTS_PER_SHARD_MAX: usize = 1_000;
 
 fn loads(context: &Context) -> Result<Arc<BTreeMap<String, AccountLoad>>, Problem> {
@@ -57,8 +57,8 @@ fn load_of(context: &Context, account: &Account) -> Result<AccountLoad, Problem>
     Ok(load.unwrap_or_default())
 }
 
-/// Chooses the payment provider account that takes a new payment for an order: the house's primary account or its fallback account. Returns
-/// `None` if this node cannot use any account of the house.
+/// Chooses the payment provider account that takes a new payment for an order: the house's primary account or its
+/// fallback account. Returns `None` if this node cannot use any account of the house.
 fn offered<'a>(context: &'a Context, record: &EventRecord, order: OrderId) -> Result<Option<&'a Account>, Problem> {
     let Ok((first, second)) = context.accounts.of_house(record.organizer) else {
         return Ok(None);
@@ -71,8 +71,8 @@ fn offered<'a>(context: &'a Context, record: &EventRecord, order: OrderId) -> Re
     let takes_over = if is_impaired(own) || is_impaired(other) {
         other < own
     } else {
-        // Buyers pay about a minute after they get an account's form, so reacting to delays would overload the accounts alternately.
-        // Orders above the account's rate therefore go to the fallback in advance.
+        // Buyers pay about a minute after they get an account's form, so reacting to delays would overload the accounts
+        // alternately. Orders above the account's rate therefore go to the fallback in advance.
         match first.gateway.orders_per_minute() {
             Some(limit) => admission_rate_of_waiting(context, record, context.backend.now())?
                 .is_some_and(|rate| rate > limit && order.0 % u128::from(rate) >= limit.into()),
@@ -84,8 +84,9 @@ fn offered<'a>(context: &'a Context, record: &EventRecord, order: OrderId) -> Re
 
 /// The name of the payment provider account that an order's API view reports.
 ///
-/// For an unpaid order, this is the account that a new payment would use. While a payment awaits the buyer's confirmation, it is that
-/// payment's account. `None` in all other phases, and if the cluster has only the default account.
+/// For an unpaid order, this is the account that a new payment would use. While a payment awaits the buyer's
+/// confirmation, it is that payment's account. `None` in all other phases, and if the cluster has only the default
+/// account.
 pub(super) fn shown(context: &Context, record: &EventRecord, order: &Order) -> Result<Option<String>, Problem> {
     match order.phase() {
         _ if !context.accounts.has_named() => Ok(None),
@@ -98,12 +99,12 @@ pub(super) fn shown(context: &Context, record: &EventRecord, order: &Order) -> R
     }
 }
 
-/// Returns the payment provider account that a pay request names. A request without a name gets the default account if the house uses that
-/// account, and otherwise the house's primary account.
+/// Returns the payment provider account that a pay request names. A request without a name gets the default account if
+/// the house uses that account, and otherwise the house's primary account.
 ///
 /// # Errors
-/// - `PAYMENT_ACCOUNT_UNAVAILABLE` if the house does not have the named account, or if that account is unreachable while the house's other
-///   account works.
+/// - `PAYMENT_ACCOUNT_UNAVAILABLE` if the house does not have the named account, or if that account is unreachable
+///   while the house's other account works.
 /// - `NOT_READY` if this node's settings lack the house's accounts, or specify a different provider or id for them.
 pub(crate) fn chosen<'a>(context: &'a Context, found: &FoundOrder, name: Option<&str>) -> Result<&'a Account, Problem> {
     let accounts = &context.accounts;

@@ -18,30 +18,32 @@ use serde::{Deserialize, Serialize};
 use super::contact::order_contact;
 use super::find::FoundOrder;
 
-/// The email address that the box office has entered for an order, in its stored form. It lacks `Debug` to keep it out of logs.
+/// The email address that the box office has entered for an order, in its stored form. It lacks `Debug` to keep it out
+/// of logs.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub struct MailTo {
-    /// The email address that the box office has entered for the order. It can be empty, and the order's emails then go to the buyer's own
-    /// address.
+    /// The email address that the box office has entered for the order. It can be empty, and the order's emails then go
+    /// to the buyer's own address.
     pub email: String,
     #[serde(flatten, with = "locale::stored")]
     pub language: Language,
-    /// The email addresses that the box office entered for the order before the current address. They are kept because documents that were
-    /// already issued show them.
+    /// The email addresses that the box office entered for the order before the current address. They are kept because
+    /// documents that were already issued show them.
     #[serde(default, skip_serializing_if = "Superseded::is_empty")]
     pub earlier: Superseded<MailTo>,
-    /// Used to detect whether the owner of this email address has had their personal data erased since the box office entered the address.
-    /// The value is the time of the owner's last erasure before the address was entered, in milliseconds since 1970, or 0 if there was
-    /// none. It is `None` in records that earlier releases wrote.
+    /// Used to detect whether the owner of this email address has had their personal data erased since the box office
+    /// entered the address. The value is the time of the owner's last erasure before the address was entered, in
+    /// milliseconds since 1970, or 0 if there was none. It is `None` in records that earlier releases wrote.
     #[serde(default)]
     pub after_erasure_ms: Option<u64>,
-    /// The address of a clerk's order was erased with its owner. The buyer may be a stranger, and gets neither the order nor its emails.
+    /// The address of a clerk's order was erased with its owner. The buyer may be a stranger, and gets neither the
+    /// order nor its emails.
     #[serde(default)]
     pub is_erased: bool,
 }
 
-/// Reads the box office's data about an order, such as notes and a corrected email address, after the people's store has caught up, so that
-/// it includes changes made through other nodes.
+/// Reads the box office's data about an order, such as notes and a corrected email address, after the people's store
+/// has caught up, so that it includes changes made through other nodes.
 pub async fn order_file_of(context: &Context, buyer: BuyerId, order: OrderId) -> Result<OrderFile, Problem> {
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(SYSTEM, deadline).await?;
@@ -49,7 +51,8 @@ pub async fn order_file_of(context: &Context, buyer: BuyerId, order: OrderId) ->
     Ok(file.unwrap_or_default())
 }
 
-/// Decrypts the email address that the box office has entered for an order. `None` if emails go to the buyer's own address.
+/// Decrypts the email address that the box office has entered for an order. `None` if emails go to the buyer's own
+/// address.
 ///
 /// # Errors
 /// Fails if the stored value cannot be decrypted or decoded.
@@ -81,7 +84,8 @@ pub fn stored_mail_to(context: &Context, sealed: &[u8]) -> Result<MailTo, Proble
     address.ok_or_else(unreadable)
 }
 
-/// Decrypts [`OrderFile::mail_to`], and returns the email address that the box office has entered; `None` if there is none.
+/// Decrypts [`OrderFile::mail_to`], and returns the email address that the box office has entered; `None` if there is
+/// none.
 pub fn corrected_address(context: &Context, sealed: &[u8]) -> Result<Option<String>, Problem> {
     Ok(open_mail_to(context, sealed)?.map(|to| to.email))
 }
@@ -107,8 +111,8 @@ fn sealed_mail_to(context: &Context, buyer: BuyerId, order: OrderId) -> Bytes {
 
 /// Returns the buyer's own email address, for display to the house's staff.
 ///
-/// Returns `None` for a cancelled or replaced reservation whose customer record was deleted. Falling back to the buyer's profile would
-/// reveal to staff whether the address that they entered has an account.
+/// Returns `None` for a cancelled or replaced reservation whose customer record was deleted. Falling back to the
+/// buyer's profile would reveal to staff whether the address that they entered has an account.
 pub fn own_address(context: &Context, found: &FoundOrder) -> Option<String> {
     let (buyer, order) = (found.buyer(), found.id());
     if let FoundOrder::Closed(closed) = found
@@ -119,8 +123,8 @@ pub fn own_address(context: &Context, found: &FoundOrder) -> Option<String> {
     order_contact(context, buyer, order).map(|own| own.email)
 }
 
-/// The profile of an order's buyer, with the email address to which the order's emails go; `None` if there is no address. It reads the
-/// local replica.
+/// The profile of an order's buyer, with the email address to which the order's emails go; `None` if there is no
+/// address. It reads the local replica.
 ///
 /// # Errors
 /// The stored profile or address is damaged, or was encrypted with the secret of another cluster.

@@ -1,7 +1,7 @@
 //! Sentences that tell a buyer about the refunds and disputes of an order. Emails and pages use the same sentences.
 //!
-//! While an order has a chargeback, the sentences promise no refund through the payment provider, because the provider may refuse the
-//! refund. For example, if €50 were charged back, a pending refund of €20 is not mentioned.
+//! While an order has a chargeback, the sentences promise no refund through the payment provider, because the provider
+//! may refuse the refund. For example, if €50 were charged back, a pending refund of €20 is not mentioned.
 
 use ledger::Money;
 use ledger::journal::OrderMoney;
@@ -39,8 +39,8 @@ impl RefundNotice {
         self.money.charged_back.is_positive() || self.money.failed.is_positive()
     }
 
-    /// The amount of the order's failed refunds that is still being retried. For example, refunds of €50 have failed, €30 are being
-    /// retried, and a clerk has to pay out the other €20. The result is then €30.
+    /// The amount of the order's failed refunds that is still being retried. For example, refunds of €50 have failed,
+    /// €30 are being retried, and a clerk has to pay out the other €20. The result is then €30.
     pub fn retried(&self) -> Money {
         self.money.stuck.min(self.money.pending)
     }
@@ -50,8 +50,8 @@ impl RefundNotice {
         self.money.owed.is_positive() && self.money.stuck > self.retried()
     }
 
-    /// The sentence that tells the buyer that `amount` is refunded to their original payment method. Returns `None` if `amount` is 0, or if
-    /// a chargeback or a bounced payment has taken money from the order.
+    /// The sentence that tells the buyer that `amount` is refunded to their original payment method. Returns `None` if
+    /// `amount` is 0, or if a chargeback or a bounced payment has taken money from the order.
     pub fn refunded(&self, amount: Money) -> Option<String> {
         self.promise(self.texts().refunded, amount)
     }

@@ -11,11 +11,12 @@ use people::{PeopleCommand, Reminder};
 /// The hour at which the reminder is sent, in the venue's time zone.
 const HOUR: i8 = 10;
 
-/// The minimum time between making a reservation and its payment reminder. If the reminder would be due sooner, no reminder is sent.
+/// The minimum time between making a reservation and its payment reminder. If the reminder would be due sooner, no
+/// reminder is sent.
 const RESERVED_BEFORE_MS: u64 = 24 * 3_600_000;
 
-/// The time of the payment reminder for a reservation that expires at `until`: 10:00 on the day before its last day. `None` if that is
-/// less than 24 hours away.
+/// The time of the payment reminder for a reservation that expires at `until`: 10:00 on the day before its last day.
+/// `None` if that is less than 24 hours away.
 pub fn due_at(until: Timestamp, zone: &str, now: Timestamp) -> Option<Timestamp> {
     // Seats that are kept until midnight are kept until the end of the day before it.
     let at = on_day_before(Timestamp(until.0.checked_sub(1)?), zone)?;
@@ -31,7 +32,8 @@ pub fn on_day_before(time: Timestamp, zone: &str) -> Option<Timestamp> {
     u64::try_from(at.timestamp().as_millisecond()).ok().map(Timestamp)
 }
 
-/// Schedules the payment reminder of a reservation that expires at `until`. Scheduling the same reminder again has no effect.
+/// Schedules the payment reminder of a reservation that expires at `until`. Scheduling the same reminder again has no
+/// effect.
 pub async fn plan(context: &Context, record: &EventRecord, order: &Order, until: Timestamp) -> Result<(), Problem> {
     let Some(at) = due_at(until, &record.details.time_zone, context.backend.now()) else {
         return Ok(());

@@ -10,7 +10,8 @@ use ledger::outcome::HeldLeg;
 use ledger::{OrderId, Rejection};
 use people::People;
 
-/// Whether a clerk has opened the order. Unlike `Order::is_by_office`, this excludes offers to people on the waiting list.
+/// Whether a clerk has opened the order. Unlike `Order::is_by_office`, this excludes offers to people on the waiting
+/// list.
 pub fn is_by_clerk(context: &Context, order: &Order) -> bool {
     order.is_by_office() && !read_people(&*context.backend, |people, _| is_offer(people, order))
 }
@@ -22,16 +23,17 @@ pub fn is_offer(people: &People, order: &Order) -> bool {
     offer.is_some_and(|offer| offer.order == order.id)
 }
 
-/// Whether an order is a reservation, which clerks can extend, change and cancel. That is an order that a clerk has opened, or one that its
-/// buyer pays by bank transfer.
+/// Whether an order is a reservation, which clerks can extend, change and cancel. That is an order that a clerk has
+/// opened, or one that its buyer pays by bank transfer.
 pub fn is_reservation(context: &Context, order: &Order) -> bool {
     order.is_by_bank_transfer() || is_by_clerk(context, order)
 }
 
-/// Reads an expired reservation that can still be renewed (ADR 0113) from the local replica. Returns `None` for any other order.
+/// Reads an expired reservation that can still be renewed (ADR 0113) from the local replica. Returns `None` for any
+/// other order.
 ///
-/// The ledger also keeps expired waiting list offers and abandoned counter sales. These are not reservations, so the result for them is
-/// `None` too.
+/// The ledger also keeps expired waiting list offers and abandoned counter sales. These are not reservations, so the
+/// result for them is `None` too.
 pub fn expired(context: &Context, id: OrderId) -> Result<Option<Order>, Problem> {
     let order = context.read(id.home(), |ledger, _| ledger.expired_reservation(id).cloned())?;
     Ok(order.filter(|order| {
@@ -45,8 +47,8 @@ pub fn expired(context: &Context, id: OrderId) -> Result<Option<Order>, Problem>
     }))
 }
 
-/// Whether an order's seats were held for at least 15 minutes. For a box office order without customer details, this distinguishes a
-/// reservation from an abandoned sale at the counter.
+/// Whether an order's seats were held for at least 15 minutes. For a box office order without customer details, this
+/// distinguishes a reservation from an abandoned sale at the counter.
 pub fn is_long(order: &Order) -> bool {
     const RESERVED_MS_MIN: u64 = 15 * 60_000;
     order.until.since_ms(order.opened_at()) >= RESERVED_MS_MIN
@@ -55,8 +57,8 @@ pub fn is_long(order: &Order) -> bool {
 /// Checks that a new hold may replace this held order.
 ///
 /// # Errors
-/// `ORDER_NOT_REPLACEABLE` if that would discard group terms, such as complimentary tickets or a pro forma invoice (ADR 0113).
-/// `ORDER_AWAITS_TRANSFER` if the order is paid by bank transfer.
+/// `ORDER_NOT_REPLACEABLE` if that would discard group terms, such as complimentary tickets or a pro forma invoice (ADR
+/// 0113). `ORDER_AWAITS_TRANSFER` if the order is paid by bank transfer.
 pub(crate) fn require_replaceable(context: &Context, order: &Order) -> Result<(), Problem> {
     if order.is_by_bank_transfer() {
         return Err(rejections::problem(Rejection::OrderAwaitsTransfer).at("replaces"));

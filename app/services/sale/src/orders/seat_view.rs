@@ -17,14 +17,14 @@ pub fn type_name(record: &EventRecord, ticket_type: u8) -> Option<String> {
     known.map(|known| known.name.clone())
 }
 
-/// Whether a seat has a price, but the buyer does not have to pay it because the ticket is complimentary. Returns `false` for a seat whose
-/// regular price is 0.
+/// Whether a seat has a price, but the buyer does not have to pay it because the ticket is complimentary. Returns
+/// `false` for a seat whose regular price is 0.
 pub(crate) fn is_waived(seat: SeatPrice) -> bool {
     seat.discount.is_positive() && seat.is_complimentary()
 }
 
-/// Whether a ticket is labelled "complimentary": its price is waived and it has the default type, whose name ("Full price") would
-/// mislead. Other types keep their names, which door staff may have to check.
+/// Whether a ticket is labelled "complimentary": its price is waived and it has the default type, whose name ("Full
+/// price") would mislead. Other types keep their names, which door staff may have to check.
 pub(crate) fn is_complimentary(record: &EventRecord, seat: SeatPrice) -> bool {
     is_waived(seat) && seat.ticket_type == 0 && !record.details.ticket_types.is_empty()
 }
@@ -63,8 +63,8 @@ pub(crate) fn held_seat_views(places: &Places<'_>, legs: &[HeldLeg]) -> Vec<Seat
     views
 }
 
-/// Appends the API views of a leg's seats to `views`. For each seat to append, `seats` yields the seat's index within the leg and its
-/// price.
+/// Appends the API views of a leg's seats to `views`. For each seat to append, `seats` yields the seat's index within
+/// the leg and its price.
 fn add_seat_views(
     views: &mut Vec<SeatView>,
     places: &Places<'_>,

@@ -133,8 +133,8 @@ fn dispute_view(record: &EventRecord, dispute: &Dispute) -> DisputeView {
     }
 }
 
-/// The API view of a suspended payment, which is a payment whose outcome is still open. The reason is left empty for buyers, because
-/// payment providers ask merchants not to disclose the reasons that card networks give.
+/// The API view of a suspended payment, which is a payment whose outcome is still open. The reason is left empty for
+/// buyers, because payment providers ask merchants not to disclose the reasons that card networks give.
 fn suspension_view(record: &EventRecord, open: &Suspension, for_buyer: bool) -> SuspensionView {
     let cause = open.cause.name();
     let reason = if for_buyer { "" } else { open.reason.as_str() };

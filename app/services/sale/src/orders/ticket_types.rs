@@ -16,7 +16,8 @@ use super::conditions::{self, Need, Place};
 use super::view::order_view;
 use super::{complimentary, find};
 
-/// Sets the ticket type of each seat of a held order, which changes the price: a seat of €40 may cost €25 as a reduced ticket.
+/// Sets the ticket type of each seat of a held order, which changes the price: a seat of €40 may cost €25 as a reduced
+/// ticket.
 pub async fn set(
     context: &Context,
     caller: Caller,
@@ -49,8 +50,9 @@ pub async fn set(
     Ok(order_view(&Places::of(context, &record)?, &found, true))
 }
 
-/// Checks the ticket types that were chosen for an unpaid order. Each type must be sold in its section, a child's ticket needs an adult's
-/// ticket, and a companion ticket needs a wheelchair user. `before` is the existing order that is being changed or replaced, if any.
+/// Checks the ticket types that were chosen for an unpaid order. Each type must be sold in its section, a child's
+/// ticket needs an adult's ticket, and a companion ticket needs a wheelchair user. `before` is the existing order that
+/// is being changed or replaced, if any.
 pub async fn check(
     context: &Context,
     record: &EventRecord,
@@ -89,8 +91,9 @@ pub fn on_sale(record: &EventRecord, name: &str, field: &str) -> Result<u8, Prob
 
 /// Looks up the number of the ticket type `name` for one ticket of an order that is being changed.
 ///
-/// An order may keep tickets of a type that is no longer on sale, but may not get more of them. To enforce this, `held` lists the type of
-/// each ticket that the order already has, and each call removes one matching entry. Without a matching entry, the type must be on sale.
+/// An order may keep tickets of a type that is no longer on sale, but may not get more of them. To enforce this, `held`
+/// lists the type of each ticket that the order already has, and each call removes one matching entry. Without a
+/// matching entry, the type must be on sale.
 pub(crate) fn number(record: &EventRecord, name: &str, held: &mut Vec<u8>, field: &str) -> Result<u8, Problem> {
     let known = &record.details.ticket_types;
     let is_named = |it: &u8| known.get(usize::from(*it)).is_some_and(|it| it.name == name);

@@ -1,4 +1,5 @@
-//! Reasons for which an outflow has to wait. None of them is stored: each follows from the present state, and ends with its cause.
+//! Reasons for which an outflow has to wait. None of them is stored: each follows from the present state, and ends with
+//! its cause.
 
 use api_types::debts::{HoldReason, RefundHoldView};
 use api_types::problem::{Code, Problem};

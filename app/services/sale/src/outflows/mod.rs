@@ -1,10 +1,12 @@
 //! The one check before money or credit goes to a buyer (ADR 0152).
 //!
-//! Services get a paying command only from a [`Cleared`], and the payment worker asks [`may_refund`] before each refund call. Where value
-//! leaves at once, the check first reads the payments at their provider, so a refund or dispute counts even if its webhook is late. A
-//! mere claim needs no provider, because the claim is checked again when it is paid.
+//! Services get a paying command only from a [`Cleared`], and the payment worker asks [`may_refund`] before each refund
+//! call. Where value leaves at once, the check first reads the payments at their provider, so a refund or dispute
+//! counts even if its webhook is late. A mere claim needs no provider, because the claim is checked again when it is
+//! paid.
 //!
-//! The ledger decides about amounts. This module adds what one shard cannot know: the provider, other orders, the cluster and the bank.
+//! The ledger decides about amounts. This module adds what one shard cannot know: the provider, other orders, the
+//! cluster and the bank.
 //!
 //! | module | contents |
 //! |---|---|
@@ -37,10 +39,12 @@ use self::outflow::{Exit, changed_amount, open_exits};
 use self::sources::Payments;
 use crate::payment_notices::read_payment;
 
-/// Decides about an outflow of `order`. If only the payout of a clerk's refund is held, the refund is cleared as a debt.
+/// Decides about an outflow of `order`. If only the payout of a clerk's refund is held, the refund is cleared as a
+/// debt.
 ///
 /// # Errors
-/// The refusal of a hold, the ledger's rejection if it is foreseeable, or `PAYMENT_PROVIDER_UNAVAILABLE`. The outflow has not happened.
+/// The refusal of a hold, the ledger's rejection if it is foreseeable, or `PAYMENT_PROVIDER_UNAVAILABLE`. The outflow
+/// has not happened.
 pub fn check(context: &Context, order: OrderId, outflow: Outflow) -> BoxFuture<'_, Result<Cleared, Problem>> {
     Box::pin(async move {
         let exits = outflow.exits(context, order)?;
@@ -156,7 +160,8 @@ fn unpaid(context: &Context, order: OrderId) -> Result<Money, Problem> {
     })
 }
 
-/// Records what the provider has about the payments behind an order. Returns the holds of the cluster that have prevented it.
+/// Records what the provider has about the payments behind an order. Returns the holds of the cluster that have
+/// prevented it.
 async fn read_payments(context: &Context, order: OrderId) -> Result<Vec<Hold>, Problem> {
     let payments = Payments::of(context, order).await?;
     let online = payments.all().filter(|it| it.account.is_some());

@@ -46,8 +46,8 @@ pub enum Outflow {
 /// An outflow that has passed [`check`](super::check).
 pub struct Cleared(pub(super) Outflow);
 
-/// Clears a command with which nothing leaves now: it records money that has already moved, or changes an existing listing. A hold
-/// would only keep the books wrong.
+/// Clears a command with which nothing leaves now: it records money that has already moved, or changes an existing
+/// listing. A hold would only keep the books wrong.
 pub fn exempt(outflow: Outflow) -> Cleared {
     Cleared(outflow)
 }
@@ -149,7 +149,8 @@ impl Outflow {
                 }
             }
             Self::PaidOtherwise { .. } => {
-                // The ledger also accepts it if a bank or the provider has paid the refund, and the caller would then pay it again.
+                // The ledger also accepts it if a bank or the provider has paid the refund, and the caller would then
+                // pay it again.
                 if has_nothing_by_hand(ledger, id) {
                     return Err(if ledger.is_disputed(id) {
                         Rejection::PaymentDisputed
@@ -240,7 +241,8 @@ pub(super) fn open_exits(ledger: &Ledger, id: OrderId) -> Vec<Exit> {
     exits
 }
 
-/// Whether a paid order has no refund that a person has to pay, or has paid. The return of a second payment is not in its books.
+/// Whether a paid order has no refund that a person has to pay, or has paid. The return of a second payment is not in
+/// its books.
 fn has_nothing_by_hand(ledger: &Ledger, id: OrderId) -> bool {
     let order = ledger.order(id).filter(|it| it.was_paid());
     let money = order.map(|it| ledger.money_of(it));

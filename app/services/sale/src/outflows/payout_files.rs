@@ -1,7 +1,7 @@
 //! Payout files that a restore may have lost. The bank still pays them, and their debts look open.
 //!
-//! Each house with a bank account gets a notice of the restore among its bank records. Until a clerk has dismissed it, nothing that a file
-//! can have paid is paid out.
+//! Each house with a bank account gets a notice of the restore among its bank records. Until a clerk has dismissed it,
+//! nothing that a file can have paid is paid out.
 
 use api_types::bank::BankNoticeKind;
 use api_types::debts::HoldReason;
@@ -31,7 +31,8 @@ pub struct Notice {
 /// The first byte of the plain text of a [`Notice`].
 pub const NOTICE_TAG: u8 = 11;
 
-/// The id and the time of the notice that a house with a bank account needs while a restore or recovery is not reconciled.
+/// The id and the time of the notice that a house with a bank account needs while a restore or recovery is not
+/// reconciled.
 pub fn due_notice(context: &Context, house: HouseId) -> Option<(u128, Timestamp)> {
     let (restore, at) = read_catalogue(&*context.backend, |catalogue| {
         if !catalogue.awaits_reconciliation() || catalogue.house(house)?.bank_account.is_none() {
@@ -48,7 +49,8 @@ pub fn due_notice(context: &Context, house: HouseId) -> Option<(u128, Timestamp)
     Some((context.config.people.bank_record_id(&name), at))
 }
 
-/// The time of the oldest backup whose restore no clerk of the house has checked yet, also if its notice is not stored yet.
+/// The time of the oldest backup whose restore no clerk of the house has checked yet, also if its notice is not stored
+/// yet.
 pub fn unchecked_since(context: &Context, house: HouseId) -> Result<Option<Timestamp>, Problem> {
     let due = due_notice(context, house);
     let (mut times, sealed) = read_people(&*context.backend, |people, _| {

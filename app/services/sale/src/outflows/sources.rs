@@ -1,8 +1,10 @@
-//! The payments from which an order's money has come: its own, and those of the orders whose tickets were exchanged for it.
+//! The payments from which an order's money has come: its own, and those of the orders whose tickets were exchanged for
+//! it.
 //!
-//! A chargeback or a refund in the provider's dashboard is a *loss*, which is passed on to the later orders (ADR 0111). A later order can
-//! still lack it: the loss may be on its way, older than cluster version 6, or assigned to tickets that were not exchanged. For example, a
-//! ticket of €50 is exchanged and charged back. A payout for the new ticket would then give the buyer the €50 a second time.
+//! A chargeback or a refund in the provider's dashboard is a *loss*, which is passed on to the later orders (ADR 0111).
+//! A later order can still lack it: the loss may be on its way, older than cluster version 6, or assigned to tickets
+//! that were not exchanged. For example, a ticket of €50 is exchanged and charged back. A payout for the new ticket
+//! would then give the buyer the €50 a second time.
 
 use api_types::problem::Problem;
 use base::Context;

@@ -1,8 +1,8 @@
-//! Passes a chargeback, or a refund in the provider's dashboard, from an order on to the new orders for which its tickets were exchanged
-//! (ADR 0111).
+//! Passes a chargeback, or a refund in the provider's dashboard, from an order on to the new orders for which its
+//! tickets were exchanged (ADR 0111).
 //!
-//! This happens while the provider's webhook is handled. The provider repeats the webhook until all of the new orders have recorded the
-//! loss.
+//! This happens while the provider's webhook is handled. The provider repeats the webhook until all of the new orders
+//! have recorded the loss.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -19,12 +19,13 @@ use crate::checkout::credit::gather_granted;
 use crate::orders::origin::{Loss, carried_money, disputed_exchanges, later_exchanges, misplaced_dispute, read_order};
 use crate::orders::overdrawn::changed_claims;
 
-/// The most attempts to record a chargeback or a similar loss in one order. An attempt has to be repeated if a concurrent message of the
-/// payment provider has changed the loss.
+/// The most attempts to record a chargeback or a similar loss in one order. An attempt has to be repeated if a
+/// concurrent message of the payment provider has changed the loss.
 const TRIES_MAX: usize = 4;
 
-/// Passes an order's chargebacks and dashboard refunds on to the orders for which its tickets were exchanged. If a ticket of €50 was
-/// exchanged and its payment is charged back, the new order records the loss of €50. The order `id` must be readable in `context`.
+/// Passes an order's chargebacks and dashboard refunds on to the orders for which its tickets were exchanged. If a
+/// ticket of €50 was exchanged and its payment is charged back, the new order records the loss of €50. The order `id`
+/// must be readable in `context`.
 ///
 /// # Errors
 /// The loss may be recorded only in part, and the call has to be repeated.
@@ -41,9 +42,9 @@ pub async fn carry_losses(context: &Context, id: OrderId) -> Result<(), Problem>
     claim_spent_credit(context, id).await
 }
 
-/// Withholds store credit that was spent on the orders of an overdrawn purchase, and releases the credit once the purchase is no longer
-/// overdrawn. For example, a buyer has got back €20 too much and has spent €30 of credit on the purchase. Only €10 of that credit can then
-/// be returned. The order `id` must be readable in `context`.
+/// Withholds store credit that was spent on the orders of an overdrawn purchase, and releases the credit once the
+/// purchase is no longer overdrawn. For example, a buyer has got back €20 too much and has spent €30 of credit on the
+/// purchase. Only €10 of that credit can then be returned. The order `id` must be readable in `context`.
 ///
 /// # Errors
 /// The withheld amounts may have been recorded only in part, and the call has to be repeated.
@@ -97,8 +98,9 @@ fn carry_from(live: &Context, event: EventId, id: OrderId) -> BoxFuture<'_, Resu
     })
 }
 
-/// Redistributes an order's chargebacks between the order and the new orders for which its tickets were exchanged (`links`), if the
-/// recorded distribution is out of date. Returns `true` if a command was proposed for that, and `false` if no change was needed.
+/// Redistributes an order's chargebacks between the order and the new orders for which its tickets were exchanged
+/// (`links`), if the recorded distribution is out of date. Returns `true` if a command was proposed for that, and
+/// `false` if no change was needed.
 async fn divide_again(live: &Context, event: EventId, order: OrderId, links: &[ExchangeLink]) -> Result<bool, Problem> {
     let Some(carried) = misplaced_dispute(live, event, order, links).await? else {
         return Ok(false);

@@ -13,8 +13,8 @@ use super::{NamedAttempt, not_looked_up, propose, send_again};
 use crate::checkout::credit::gather_granted;
 use crate::orders::origin::{Loss, carried_money};
 
-/// Records a payment dispute that the payment provider has reported. If the ledger cannot record the dispute, raises an alarm so that an
-/// operator learns that the journal lacks it.
+/// Records a payment dispute that the payment provider has reported. If the ledger cannot record the dispute, raises an
+/// alarm so that an operator learns that the journal lacks it.
 pub(super) async fn follow(context: &Context, account: &Account, notice: DisputeNotice) -> Result<(), Problem> {
     let DisputeNotice {
         reference,
@@ -44,8 +44,8 @@ pub(super) async fn follow(context: &Context, account: &Account, notice: Dispute
 
 /// Records that a direct debit has bounced, and returns whether the ledger has the bounce afterwards.
 ///
-/// Returns `false` if the payment has not bounced. A bounce also cannot be recorded if the payment did not lead to a sale. The result is
-/// then `false` too, and the caller has to record the payment as refunded instead.
+/// Returns `false` if the payment has not bounced. A bounce also cannot be recorded if the payment did not lead to a
+/// sale. The result is then `false` too, and the caller has to record the payment as refunded instead.
 pub(super) async fn follow_bounce(
     context: &Context,
     named: &NamedAttempt,
@@ -60,8 +60,8 @@ pub(super) async fn follow_bounce(
     record(context, named, &bounce, None).await
 }
 
-/// Asks the payment provider for the current state of a dispute, and records that state in the ledger. Returns whether the ledger has the
-/// dispute afterwards.
+/// Asks the payment provider for the current state of a dispute, and records that state in the ledger. Returns whether
+/// the ledger has the dispute afterwards.
 async fn record_current(
     context: &Context,
     account: &Account,
@@ -86,8 +86,8 @@ async fn record_current(
     record(context, named, &dispute, known).await
 }
 
-/// Returns the current state of a dispute that the payment provider has reported. `known` is the ledger's record of the dispute. Some
-/// providers offer no lookup of disputes; for them, a dispute that is recorded as won stays won.
+/// Returns the current state of a dispute that the payment provider has reported. `known` is the ledger's record of the
+/// dispute. Some providers offer no lookup of disputes; for them, a dispute that is recorded as won stays won.
 ///
 /// # Errors
 /// The provider did not answer; the error's text gives the reason.
@@ -130,9 +130,9 @@ pub(super) async fn record_changed(
     Ok(())
 }
 
-/// Records the state of a payment dispute in the ledger, and returns whether the ledger has the dispute afterwards. `known` is the ledger's
-/// earlier record of the dispute. The caller must read `known` before it asks the payment provider for the state, so that the ledger can
-/// refuse an outdated state.
+/// Records the state of a payment dispute in the ledger, and returns whether the ledger has the dispute afterwards.
+/// `known` is the ledger's earlier record of the dispute. The caller must read `known` before it asks the payment
+/// provider for the state, so that the ledger can refuse an outdated state.
 async fn record(
     context: &Context,
     named: &NamedAttempt,
@@ -145,7 +145,8 @@ async fn record(
     }
     let reports = known.as_ref().map_or(0, |known| known.reports);
     let is_new = known.is_none_or(|known| !dispute.is_recorded_as(&known));
-    // Recording an unchanged state only makes the ledger refuse delayed reports, which it does for an archived order anyway.
+    // Recording an unchanged state only makes the ledger refuse delayed reports, which it does for an archived order
+    // anyway.
     if !is_new && context.is_archive() {
         return Ok(true);
     }

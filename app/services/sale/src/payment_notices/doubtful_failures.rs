@@ -1,9 +1,10 @@
-//! Resolution of *doubtful* failures: captures and refunds for which the payment provider's webhooks leave open whether they have failed
-//! (ADR 0144).
+//! Resolution of *doubtful* failures: captures and refunds for which the payment provider's webhooks leave open whether
+//! they have failed (ADR 0144).
 //!
-//! A provider can retry a failed capture or refund. After a retry, another failure webhook may report a new failure or duplicate the old
-//! one. The provider's settlement reports resolve this, because they have a line for each real failure and retry. The order stays suspended
-//! until the reports cover the time of the latest webhook, or until an operator decides.
+//! A provider can retry a failed capture or refund. After a retry, another failure webhook may report a new failure or
+//! duplicate the old one. The provider's settlement reports resolve this, because they have a line for each real
+//! failure and retry. The order stays suspended until the reports cover the time of the latest webhook, or until an
+//! operator decides.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -24,9 +25,9 @@ use super::suspensions::{follow, is_old};
 
 /// The longest pause between two downloads of an account's settlement reports.
 const PAUSE_MAX: Duration = Duration::from_hours(1);
-/// Sets the pause between two downloads of a payment account's settlement reports, which show whether a capture or refund has really
-/// failed. The pause grows while no report gives the answer: it is `(usual delay of the reports + time waited) / PAUSE_DIVISOR`, and at
-/// most [`PAUSE_MAX`].
+/// Sets the pause between two downloads of a payment account's settlement reports, which show whether a capture or
+/// refund has really failed. The pause grows while no report gives the answer: it is
+/// `(usual delay of the reports + time waited) / PAUSE_DIVISOR`, and at most [`PAUSE_MAX`].
 const PAUSE_DIVISOR: u32 = 16;
 
 /// A suspended payment whose webhooks leave open whether a capture or refund has failed.
@@ -45,8 +46,9 @@ pub struct Doubt {
 enum Verdict {
     Repeated,
     Failed,
-    /// The refund has failed, but the buyer is owed nothing: the settlement reports show as much refunded as the ledger does, for example
-    /// €30 in both. Either the provider has retried the refund under another id, or the ledger has already recorded the failure.
+    /// The refund has failed, but the buyer is owed nothing: the settlement reports show as much refunded as the ledger
+    /// does, for example €30 in both. Either the provider has retried the refund under another id, or the ledger has
+    /// already recorded the failure.
     Covered,
 }
 
@@ -68,10 +70,11 @@ fn doubts(ledger: &Ledger) -> Vec<Doubt> {
     doubts.collect()
 }
 
-/// Collects from all shards the captures and refunds that were reported as failed, but whose failure is not confirmed yet. They are grouped
-/// by the name of their payment account.
+/// Collects from all shards the captures and refunds that were reported as failed, but whose failure is not confirmed
+/// yet. They are grouped by the name of their payment account.
 ///
-/// The result is empty after a restore from a backup, until the restored payments have been reconciled with the payment provider's records.
+/// The result is empty after a restore from a backup, until the restored payments have been reconciled with the payment
+/// provider's records.
 fn doubts_by_account(context: &Context) -> BTreeMap<String, Vec<Doubt>> {
     let mut by_account: BTreeMap<String, Vec<Doubt>> = BTreeMap::new();
     if context.backend.awaits_reconciliation() {
@@ -96,33 +99,33 @@ fn doubts_by_account(context: &Context) -> BTreeMap<String, Vec<Doubt>> {
     by_account
 }
 
-/// Checks unconfirmed failures of captures and refunds against the provider's settlement reports, and ends the suspensions that the reports
-/// decide. Raises the alarm for a suspension that is still undecided after ten days.
+/// Checks unconfirmed failures of captures and refunds against the provider's settlement reports, and ends the
+/// suspensions that the reports decide. Raises the alarm for a suspension that is still undecided after ten days.
 ///
-/// Each call downloads all reports of each affected payment account. A running node therefore uses [`DoubtWorker`], which pauses between
-/// downloads.
+/// Each call downloads all reports of each affected payment account. A running node therefore uses [`DoubtWorker`],
+/// which pauses between downloads.
 pub async fn decide_doubtful_failures(context: &Context) {
     DoubtWorker::default().decide_due(context).await;
 }
 
-/// The worker that downloads a payment provider's settlement reports to check whether captures or refunds have really failed. It keeps a
-/// download schedule for each payment account.
+/// The worker that downloads a payment provider's settlement reports to check whether captures or refunds have really
+/// failed. It keeps a download schedule for each payment account.
 #[derive(Default)]
 pub struct DoubtWorker {
     accounts: BTreeMap<String, Schedule>,
 }
 
 struct Schedule {
-    /// The payment account's unconfirmed failures of captures and refunds. Each entry has the order and the time of the provider's latest
-    /// webhook about the failure.
+    /// The payment account's unconfirmed failures of captures and refunds. Each entry has the order and the time of the
+    /// provider's latest webhook about the failure.
     doubts: Vec<(OrderId, Timestamp)>,
     changed_at: Instant,
     read_at: Option<Instant>,
 }
 
 impl DoubtWorker {
-    /// Checks unconfirmed failures of captures and refunds against the payment provider's settlement reports. Only payment accounts whose
-    /// next download is due are checked, so the call is cheap if none is due.
+    /// Checks unconfirmed failures of captures and refunds against the payment provider's settlement reports. Only
+    /// payment accounts whose next download is due are checked, so the call is cheap if none is due.
     pub async fn decide_due(&mut self, context: &Context) {
         for (name, doubts) in doubts_by_account(context) {
             let account = context.accounts.get(&name);
@@ -168,8 +171,8 @@ async fn decide_by_reports(context: &Context, account: &Account, doubts: Vec<Dou
 }
 
 impl Doubt {
-    /// Finds an unconfirmed failure of a capture or refund, so that an operator can decide it. `id` is the provider's id of the refund, or
-    /// the provider's id of the payment if a capture has failed.
+    /// Finds an unconfirmed failure of a capture or refund, so that an operator can decide it. `id` is the provider's
+    /// id of the refund, or the provider's id of the payment if a capture has failed.
     ///
     /// # Errors
     /// `NOT_FOUND` if the order has no unconfirmed failure with this id. The error's text lists the valid ids.
@@ -194,12 +197,12 @@ impl Doubt {
         Err(Problem::new(Code::NOT_FOUND, detail))
     }
 
-    /// Records an operator's decision on whether a capture or refund has succeeded, and ends the payment's suspension. A failure is posted
-    /// to the journal at once.
+    /// Records an operator's decision on whether a capture or refund has succeeded, and ends the payment's suspension.
+    /// A failure is posted to the journal at once.
     ///
     /// # Errors
-    /// `NOT_FOUND` if the suspension has ended or changed since it was looked up. After any other error the decision may be partly
-    /// recorded, and the call can be repeated.
+    /// `NOT_FOUND` if the suspension has ended or changed since it was looked up. After any other error the decision
+    /// may be partly recorded, and the call can be repeated.
     pub async fn decide(&self, context: &Context, has_succeeded: bool) -> Result<(), Problem> {
         if Self::find(context, self.order, self.id()).await?.suspension != self.suspension {
             let detail = "the provider has just reported this capture or refund again";
@@ -224,8 +227,8 @@ impl Doubt {
         }
     }
 
-    /// Checks in the payment provider's settlement reports whether a capture or refund that was reported as failed has really failed.
-    /// Returns `None` if the reports do not show that yet.
+    /// Checks in the payment provider's settlement reports whether a capture or refund that was reported as failed has
+    /// really failed. Returns `None` if the reports do not show that yet.
     fn verdict(&self, page: &PaymentPage) -> Option<Verdict> {
         let suspension = &self.suspension;
         // Reports state whole seconds, so one from the second of the webhook can lack its line.
@@ -251,12 +254,12 @@ impl Doubt {
         }
     }
 
-    /// Ends a payment's suspension once the payment provider's settlement reports show for certain whether its capture or refund has
-    /// failed.
+    /// Ends a payment's suspension once the payment provider's settlement reports show for certain whether its capture
+    /// or refund has failed.
     ///
-    /// The result is recorded at once if the provider's retry has succeeded, or if the provider will not retry. Otherwise a retry may still
-    /// follow, so the result is recorded only when the suspension has expired. If the reports give no result by then, an alarm asks an
-    /// operator to decide.
+    /// The result is recorded at once if the provider's retry has succeeded, or if the provider will not retry.
+    /// Otherwise a retry may still follow, so the result is recorded only when the suspension has expired. If the
+    /// reports give no result by then, an alarm asks an operator to decide.
     async fn record_if_due(
         &self,
         context: &Context,
@@ -281,8 +284,8 @@ impl Doubt {
         self.record(context, account, verdict).await
     }
 
-    /// Records whether the capture or refund has really failed, and ends the payment's suspension. The command carries the time of the
-    /// latest known webhook, so the ledger ignores it if a later webhook has arrived.
+    /// Records whether the capture or refund has really failed, and ends the payment's suspension. The command carries
+    /// the time of the latest known webhook, so the ledger ignores it if a later webhook has arrived.
     async fn record(&self, context: &Context, account: &Account, verdict: Verdict) -> Result<(), Problem> {
         let (order, failure) = (self.order, &self.failure);
         let kind = match (verdict, self.suspension.cause) {
@@ -314,8 +317,9 @@ impl Doubt {
         Box::pin(apply_to(context, account, &event, order)).await
     }
 
-    /// Whether the period in which the payment provider may retry a failed capture or refund has ended, by the shard's clock. Returns
-    /// `false` while a webhook about this payment is still waiting in the inbox, because that webhook may report the retry.
+    /// Whether the period in which the payment provider may retry a failed capture or refund has ended, by the shard's
+    /// clock. Returns `false` while a webhook about this payment is still waiting in the inbox, because that webhook
+    /// may report the retry.
     async fn has_expired(&self, context: &Context) -> Result<bool, Problem> {
         // An event that still waits in the inbox can be the repetition.
         let mut stored = stored_events(context).into_iter().filter_map(|(_, it)| it);

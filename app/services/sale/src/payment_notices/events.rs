@@ -1,5 +1,5 @@
-//! Processing of payment events from a provider that reports every result by webhook. This module finds the payment that an event is about,
-//! and records the event in the ledger (ADR 0138).
+//! Processing of payment events from a provider that reports every result by webhook. This module finds the payment
+//! that an event is about, and records the event in the ledger (ADR 0138).
 
 use std::time::Duration;
 
@@ -12,9 +12,9 @@ use payments::{Account, EventKind, Notice, ProviderEvent, Resolution};
 use super::location::Location;
 use super::{SEND_AGAIN, alarm_if_unrecordable, follow, send_again};
 
-/// A replica counts as having no leader if it has not heard from the leader for this many milliseconds. A healthy replica hears from its
-/// leader within 2 s. The webhook handler does not wait for a shard without a leader, because that would delay the provider's later
-/// webhooks.
+/// A replica counts as having no leader if it has not heard from the leader for this many milliseconds. A healthy
+/// replica hears from its leader within 2 s. The webhook handler does not wait for a shard without a leader, because
+/// that would delay the provider's later webhooks.
 const REPLICA_AGE_MS_MAX: u64 = 3_000;
 /// How long the search for a payment's order waits for each shard's replica to catch up.
 const CATCH_UP_DEADLINE: Duration = Duration::from_millis(500);
@@ -108,8 +108,9 @@ pub(super) fn check_leader(context: &Context, shard: ShardId) -> Result<(), Prob
     }
 }
 
-/// Finds the order that a payment provider's event is about, by the payment's id. If no order has that payment, returns the order that the
-/// event itself names. The ledger may not know the payment's id yet, because this event can be the first to report it.
+/// Finds the order that a payment provider's event is about, by the payment's id. If no order has that payment, returns
+/// the order that the event itself names. The ledger may not know the payment's id yet, because this event can be the
+/// first to report it.
 async fn find_order(context: &Context, event: &ProviderEvent) -> Result<Option<OrderId>, Problem> {
     let hinted = match event.hinted_order() {
         Some(order) if context.has_shard(order.home()).await? => order,
@@ -148,8 +149,9 @@ impl Search {
     }
 }
 
-/// Searches all shards for the order of a payment. Unfinished payments are searched first, because most provider events during a sale are
-/// about them. Events about finished payments are rare, so scanning all payments is acceptable for those events.
+/// Searches all shards for the order of a payment. Unfinished payments are searched first, because most provider events
+/// during a sale are about them. Events about finished payments are rare, so scanning all payments is acceptable for
+/// those events.
 async fn search(context: &Context, payment: &str) -> Result<Search, Problem> {
     let shards: Vec<ShardId> = context.router()?.shards().collect();
     let mut search = search_unfinished(context, &shards, payment);

@@ -1,7 +1,9 @@
-//! Inbox for events of a payment provider that cannot be recorded in the ledger yet, and the worker that retries them (ADR 0138).
+//! Inbox for events of a payment provider that cannot be recorded in the ledger yet, and the worker that retries them
+//! (ADR 0138).
 //!
-//! While the provider Adyen retries a refused webhook, it holds back all later webhooks. One shard without a leader would thus stop the
-//! sales of all shards. To avoid that, an event that cannot be recorded is stored in the system group and acknowledged.
+//! While the provider Adyen retries a refused webhook, it holds back all later webhooks. One shard without a leader
+//! would thus stop the sales of all shards. To avoid that, an event that cannot be recorded is stored in the system
+//! group and acknowledged.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -19,23 +21,23 @@ use tokio::time::{Instant, timeout};
 use super::events::{Progress, apply};
 use super::{SEND_AGAIN, follow, send_again};
 
-/// How long the node tries to record the events of one webhook before it stores them in the inbox for later. Adyen waits 10 s for the
-/// answer.
+/// How long the node tries to record the events of one webhook before it stores them in the inbox for later. Adyen
+/// waits 10 s for the answer.
 pub(super) const APPLY_WITHIN: Duration = Duration::from_secs(2);
 const STORE_WITHIN: Duration = Duration::from_secs(5);
-/// Timeout for one attempt to record a stored webhook of the payment provider. It includes the time to restore the order's event from the
-/// archive, if that is needed.
+/// Timeout for one attempt to record a stored webhook of the payment provider. It includes the time to restore the
+/// order's event from the archive, if that is needed.
 const RETRY_WITHIN: Duration = Duration::from_secs(30);
 /// Most payments whose provider events from the inbox are applied concurrently.
 const PAYMENTS_AT_ONCE: usize = 64;
 const PAUSE_MAX: Duration = Duration::from_secs(10);
 const ALARM_AFTER: Duration = Duration::from_mins(15);
-/// How long the inbox keeps a provider event that matches no known payment, refund or dispute. Webhooks can arrive out of order, so the
-/// event that it depends on may still come.
+/// How long the inbox keeps a provider event that matches no known payment, refund or dispute. Webhooks can arrive out
+/// of order, so the event that it depends on may still come.
 const UNMATCHED_KEPT: Duration = Duration::from_hours(1);
 
-/// Records an event of the payment provider in the ledger. If that has not succeeded by `deadline`, the event is stored in the inbox for a
-/// later attempt.
+/// Records an event of the payment provider in the ledger. If that has not succeeded by `deadline`, the event is stored
+/// in the inbox for a later attempt.
 ///
 /// # Errors
 /// The event was neither recorded nor stored, and the provider has to send it again.
@@ -52,7 +54,8 @@ pub(super) async fn apply_or_store(
         Ok(Progress::Unmatched) => {
             let alarm = event.alarm("matches no payment or dispute");
             follow(context, account, alarm).await?;
-            // The sales of another program at the same account must not fill the inbox, or be refused because it is full.
+            // The sales of another program at the same account must not fill the inbox, or be refused because it is
+            // full.
             if !event.is_step_of_sale()
                 && let Err(problem) = store(context, account, event).await
             {
@@ -94,8 +97,8 @@ async fn change_inbox(context: &Context, command: CatalogueCommand) -> Result<()
     })
 }
 
-/// Returns the items of the local replica's inbox, oldest first, each with its event. The event is `None` if only a newer release can read
-/// it.
+/// Returns the items of the local replica's inbox, oldest first, each with its event. The event is `None` if only a
+/// newer release can read it.
 pub(super) fn stored_events(context: &Context) -> Vec<(Arc<InboxItem>, Option<ProviderEvent>)> {
     let mut items: Vec<Arc<InboxItem>> = read_catalogue(&*context.backend, |it| it.inbox().cloned().collect());
     items.sort_by_key(|it| it.received_at);
@@ -106,8 +109,9 @@ pub(super) fn stored_events(context: &Context) -> Vec<(Arc<InboxItem>, Option<Pr
     items.into_iter().map(with_event).collect()
 }
 
-/// The retry schedule of one payment provider's event in the inbox. An event that matches no payment is discarded after some time. The
-/// schedule uses this node's monotonic clock, so that a wrong wall clock cannot make that happen too early.
+/// The retry schedule of one payment provider's event in the inbox. An event that matches no payment is discarded after
+/// some time. The schedule uses this node's monotonic clock, so that a wrong wall clock cannot make that happen too
+/// early.
 #[derive(Clone, Copy)]
 struct Tries {
     first: Instant,
@@ -118,16 +122,16 @@ struct Tries {
 type Key = (String, u128);
 type Due = (Arc<InboxItem>, Option<ProviderEvent>, Tries);
 
-/// The worker that retries the provider events in the inbox. It runs on the leader of the system group, and its only state is the retry
-/// schedule of each event.
+/// The worker that retries the provider events in the inbox. It runs on the leader of the system group, and its only
+/// state is the retry schedule of each event.
 #[derive(Default)]
 pub struct InboxWorker {
     tries: BTreeMap<Key, Tries>,
 }
 
 impl InboxWorker {
-    /// Tries once to record each payment provider's event in the inbox whose retry is due. The events of one payment are applied one after
-    /// the other, oldest first.
+    /// Tries once to record each payment provider's event in the inbox whose retry is due. The events of one payment
+    /// are applied one after the other, oldest first.
     pub async fn apply_stored(&mut self, context: &Context) {
         let (now, before) = (Instant::now(), std::mem::take(&mut self.tries));
         let new = Tries {
@@ -155,8 +159,8 @@ impl InboxWorker {
     }
 }
 
-/// Retries the inbox's due provider events for one payment, one after the other. Returns the new retry schedules of the events that stay in
-/// the inbox.
+/// Retries the inbox's due provider events for one payment, one after the other. Returns the new retry schedules of the
+/// events that stay in the inbox.
 async fn retry_in_turn(context: &Context, due: &[Due]) -> Vec<(Key, Tries)> {
     let mut left = Vec::new();
     for (item, event, tries) in due {
@@ -184,8 +188,9 @@ async fn retry_in_turn(context: &Context, due: &[Due]) -> Vec<(Key, Tries)> {
     left
 }
 
-/// Tries to record one payment provider's event from the inbox in the ledger. Returns [`Progress::Recorded`] if the event has left the
-/// inbox. That includes an event that was discarded because it matched nothing for [`UNMATCHED_KEPT`].
+/// Tries to record one payment provider's event from the inbox in the ledger. Returns [`Progress::Recorded`] if the
+/// event has left the inbox. That includes an event that was discarded because it matched nothing for
+/// [`UNMATCHED_KEPT`].
 async fn retry(
     context: &Context,
     item: &InboxItem,

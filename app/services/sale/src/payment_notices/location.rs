@@ -1,7 +1,8 @@
 //! Lookup of the order that a payment provider's report is about, in the order's shard or in the archive.
 //!
-//! Reports about unknown orders are acknowledged, so the provider does not send them again. But an order can also seem unknown because its
-//! event was archived while the report was handled. This module detects that case, so that the report is refused and sent again.
+//! Reports about unknown orders are acknowledged, so the provider does not send them again. But an order can also seem
+//! unknown because its event was archived while the report was handled. This module detects that case, so that the
+//! report is refused and sent again.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -11,15 +12,15 @@ use ledger::{EventId, OrderId};
 use super::send_again;
 
 pub(super) struct Location {
-    /// The context through which the order is read. It reads from the archive if the order's event is archived, and otherwise from the live
-    /// shard.
+    /// The context through which the order is read. It reads from the archive if the order's event is archived, and
+    /// otherwise from the live shard.
     pub(super) context: Context,
     order: OrderId,
-    /// The order's event, and how far the order's home shard had got with archiving that event at the time of the lookup. `None` for closed
-    /// and unknown orders.
+    /// The order's event, and how far the order's home shard had got with archiving that event at the time of the
+    /// lookup. `None` for closed and unknown orders.
     event: Option<(EventId, Option<ArchiveMark>)>,
-    /// How many events the home shard had removed after archiving them ([`ledger::Ledger::drops`]) before the order was looked up. A higher
-    /// count later means that the lookup may have missed the order.
+    /// How many events the home shard had removed after archiving them ([`ledger::Ledger::drops`]) before the order was
+    /// looked up. A higher count later means that the lookup may have missed the order.
     drops: u64,
 }
 
@@ -49,20 +50,22 @@ impl Location {
         })
     }
 
-    /// Returns the number of archived events that the shard had removed before the order was looked up. An order that was not found may
-    /// belong to such an event. Its payment is then recorded with [`ledger::Command::RecordLatePayment`], which needs this number.
+    /// Returns the number of archived events that the shard had removed before the order was looked up. An order that
+    /// was not found may belong to such an event. Its payment is then recorded with
+    /// [`ledger::Command::RecordLatePayment`], which needs this number.
     ///
-    /// Returns `None` if the order's event was found, or if the shard has removed no event. The ordinary command `RecordPayment` is used
-    /// then.
+    /// Returns `None` if the order's event was found, or if the shard has removed no event. The ordinary command
+    /// `RecordPayment` is used then.
     pub(super) fn searched_drops(&self) -> Option<u64> {
         (self.event.is_none() && self.drops > 0).then_some(self.drops)
     }
 
-    /// Checks that an order was not archived or restored from the archive while a payment provider's report about it was being handled.
+    /// Checks that an order was not archived or restored from the archive while a payment provider's report about it
+    /// was being handled.
     ///
     /// # Errors
-    /// The order may have moved between its shard and the archive. The report may then not have been recorded, so the provider has to send
-    /// it again.
+    /// The order may have moved between its shard and the archive. The report may then not have been recorded, so the
+    /// provider has to send it again.
     pub(super) fn confirm(&self) -> Result<(), Problem> {
         let seal = |mark: Option<ArchiveMark>| mark.map(|mark| mark.seal);
         let live = self.context.live();

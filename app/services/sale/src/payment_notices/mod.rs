@@ -1,17 +1,18 @@
 //! Handling of the notices that the payment provider sends through its webhook.
 //!
-//! Each notice must have the provider's signature, and must come from the account at which its payment was made. A notice is acknowledged
-//! only after its content is in the log; otherwise the provider sends it again. Repeated and reordered notices change nothing, because the
-//! ledger ignores results that it has already recorded. Disputes and refunds can return to an earlier state, so `disputes.rs`
-//! and `reading.rs` ask the provider for the current state.
+//! Each notice must have the provider's signature, and must come from the account at which its payment was made. A
+//! notice is acknowledged only after its content is in the log; otherwise the provider sends it again. Repeated and
+//! reordered notices change nothing, because the ledger ignores results that it has already recorded. Disputes and
+//! refunds can return to an earlier state, so `disputes.rs` and `reading.rs` ask the provider for the current state.
 //!
-//! Some providers offer no lookup and only send events, which `events.rs` turns into notices. An event that cannot be recorded yet is
-//! stored and then acknowledged (`inbox.rs`).
+//! Some providers offer no lookup and only send events, which `events.rs` turns into notices. An event that cannot be
+//! recorded yet is stored and then acknowledged (`inbox.rs`).
 //!
-//! Most notices report a result that the payment worker has also received and is about to record. The handler waits briefly for the
-//! worker's log entry instead of adding a second entry.
+//! Most notices report a result that the payment worker has also received and is about to record. The handler waits
+//! briefly for the worker's log entry instead of adding a second entry.
 //!
-//! A notice about an archived order is checked against the archive. The archived event is restored only if the notice changes it.
+//! A notice about an archived order is checked against the archive. The archived event is restored only if the notice
+//! changes it.
 
 mod carried_losses;
 mod disputes;
@@ -46,7 +47,8 @@ pub(crate) use reading::reverse_test_chargebacks;
 pub use reading::{read_listed_payment, read_payment, record_refunds, report_unpaid_credit};
 pub use suspensions::end_expired_suspensions;
 
-/// How long a webhook's handler waits for the payment worker to record the same result, before it proposes the result itself.
+/// How long a webhook's handler waits for the payment worker to record the same result, before it proposes the result
+/// itself.
 const WORKER_RECORDS_WITHIN: Duration = Duration::from_millis(50);
 
 const SEND_AGAIN: &str = "not recorded; send it again";
@@ -92,8 +94,8 @@ pub async fn receive(context: &Context, account: &Account, headers: &HeaderMap, 
     outcome
 }
 
-/// Raises the alarm and returns `true` if `problem` means that a correctly signed webhook is invalid. The caller then has to acknowledge
-/// the webhook, because a repetition cannot help.
+/// Raises the alarm and returns `true` if `problem` means that a correctly signed webhook is invalid. The caller then
+/// has to acknowledge the webhook, because a repetition cannot help.
 fn alarm_if_unrecordable(context: &Context, account: &Account, problem: &Problem) -> bool {
     let is_invalid = problem.code() == Code::WEBHOOK_INVALID;
     if is_invalid {
@@ -134,10 +136,11 @@ async fn follow(context: &Context, account: &Account, notice: Notice) -> Result<
     Ok(())
 }
 
-/// Records the result of an authorization, capture or refund that the payment provider had accepted earlier and has now finished.
+/// Records the result of an authorization, capture or refund that the payment provider had accepted earlier and has now
+/// finished.
 ///
-/// The provider's notice can reveal that one payment attempt was paid twice, even at two different payment accounts. The ledger then
-/// refunds the second payment: a buyer who has paid €50 twice gets €50 back.
+/// The provider's notice can reveal that one payment attempt was paid twice, even at two different payment accounts.
+/// The ledger then refunds the second payment: a buyer who has paid €50 twice gets €50 back.
 ///
 /// # Errors
 /// `WEBHOOK_INVALID` for wrong content. After any other error the notice has to be sent again.
@@ -234,13 +237,14 @@ async fn follow_payment(
 struct NamedAttempt {
     order: OrderId,
     attempt: u8,
-    /// When the order was opened, in seconds. `None` if the idempotency key in the payment provider's notice does not contain that time.
+    /// When the order was opened, in seconds. `None` if the idempotency key in the payment provider's notice does not
+    /// contain that time.
     opened_s: Option<u32>,
 }
 
 impl NamedAttempt {
-    /// Identifies the payment attempt that a provider's notice is about, from the notice's order id and idempotency key. The attempt's
-    /// number is normally derived from `key`; `attempt` is the fallback.
+    /// Identifies the payment attempt that a provider's notice is about, from the notice's order id and idempotency
+    /// key. The attempt's number is normally derived from `key`; `attempt` is the fallback.
     async fn find(context: &Context, order: &str, key: &str, attempt: Option<u8>) -> Result<Self, Problem> {
         let order = text::parse_order(order).ok_or_else(|| invalid("order"))?;
         if !context.has_shard(order.home()).await? {
@@ -259,8 +263,8 @@ impl NamedAttempt {
         })
     }
 
-    /// Identifies the order and the attempt of the payment with the provider's id `reference`; `None` if another program or another cluster
-    /// has made the payment.
+    /// Identifies the order and the attempt of the payment with the provider's id `reference`; `None` if another
+    /// program or another cluster has made the payment.
     async fn look_up(
         context: &Context,
         account: &Account,
@@ -284,8 +288,8 @@ impl NamedAttempt {
         }
     }
 
-    /// Checks that a provider's notice comes from the account at which the payment was made. An organizer knows the webhook secret of its
-    /// own account, and could otherwise forge notices about payments at other accounts.
+    /// Checks that a provider's notice comes from the account at which the payment was made. An organizer knows the
+    /// webhook secret of its own account, and could otherwise forge notices about payments at other accounts.
     ///
     /// # Errors
     /// `WEBHOOK_INVALID` if the payment was made at another account.
@@ -306,9 +310,9 @@ impl NamedAttempt {
         }
     }
 
-    /// Whether the provider's payment id `reference` differs from the id that the ledger has recorded for this payment attempt. That
-    /// happens when a buyer pays twice on the provider's hosted page. The check is made only for providers that offer no lookup of
-    /// payments; for all others the result is `false`.
+    /// Whether the provider's payment id `reference` differs from the id that the ledger has recorded for this payment
+    /// attempt. That happens when a buyer pays twice on the provider's hosted page. The check is made only for
+    /// providers that offer no lookup of payments; for all others the result is `false`.
     fn is_other_payment(&self, context: &Context, account: &Account, reference: &PaymentRef) -> Result<bool, Problem> {
         context.read(self.order.home(), |ledger, _| {
             !account.gateway.terms().can_look_up && ledger.is_other_payment(self.key(), reference)
@@ -327,8 +331,9 @@ fn send_again() -> Problem {
     Problem::new(Code::NOT_READY, SEND_AGAIN).retry_after_s(1)
 }
 
-/// Raises the alarm because a payment could not be looked up at the provider. Returns the error that makes the provider send its notice
-/// again. The alarm is needed because the cause can be permanent, such as an API key without the required permission.
+/// Raises the alarm because a payment could not be looked up at the provider. Returns the error that makes the provider
+/// send its notice again. The alarm is needed because the cause can be permanent, such as an API key without the
+/// required permission.
 fn not_looked_up(context: &Context, payment: &str, why: &str) -> Problem {
     context.metrics.payments.count_alarm();
     tracing::error!(payment, why, "a reported payment cannot be looked up");
@@ -339,8 +344,8 @@ fn invalid(field: &'static str) -> Problem {
     Problem::new(Code::WEBHOOK_INVALID, "not understood").at(field)
 }
 
-/// Checks that the price in a notice is the payment's original price, and raises the alarm if it is not. Refunds do not change that price:
-/// after a refund of 30 EUR, the notice of a payment of 100 still has to state 100.
+/// Checks that the price in a notice is the payment's original price, and raises the alarm if it is not. Refunds do not
+/// change that price: after a refund of 30 EUR, the notice of a payment of 100 still has to state 100.
 fn check_price(context: &Context, named: &NamedAttempt, price: Option<&(Money, String)>) -> Result<(), Problem> {
     let Some((amount, currency)) = price else {
         return Ok(());
@@ -360,8 +365,9 @@ fn check_price(context: &Context, named: &NamedAttempt, price: Option<&(Money, S
     Ok(())
 }
 
-/// Proposes the command that records a provider's notice, and returns the ledger's outcome. Most rejections are returned as outcomes, not
-/// as errors: the notice is a duplicate, is stale or concerns a deleted order, so a repetition would change nothing.
+/// Proposes the command that records a provider's notice, and returns the ledger's outcome. Most rejections are
+/// returned as outcomes, not as errors: the notice is a duplicate, is stale or concerns a deleted order, so a
+/// repetition would change nothing.
 ///
 /// # Errors
 /// The content may not be in the log, and the notice has to be sent again.
@@ -382,8 +388,9 @@ async fn propose(context: &Context, order: OrderId, command: Command) -> Result<
     }
 }
 
-/// Whether the local replica already has the payment result that a notice reports. For a successful authorization or capture, it waits
-/// [`WORKER_RECORDS_WITHIN`] and looks again, because the payment worker usually records the same result.
+/// Whether the local replica already has the payment result that a notice reports. For a successful authorization or
+/// capture, it waits [`WORKER_RECORDS_WITHIN`] and looks again, because the payment worker usually records the same
+/// result.
 async fn is_recorded_soon(
     context: &Context,
     named: &NamedAttempt,

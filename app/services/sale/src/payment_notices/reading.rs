@@ -1,7 +1,7 @@
 //! Reading of a payment at its provider, and recording of its refunds (ADR 0152).
 //!
-//! A webhook can be late, and a sum can hide a failure. So a webhook about a refund, and every outflow, only trigger a read. The ledger
-//! stores the refunds by their ids, and derives everything else.
+//! A webhook can be late, and a sum can hide a failure. So a webhook about a refund, and every outflow, only trigger a
+//! read. The ledger stores the refunds by their ids, and derives everything else.
 
 use api_types::problem::{Code, Problem};
 use base::Context;
@@ -21,8 +21,8 @@ use super::{NamedAttempt, carry_losses, disputes, propose, send_again};
 use crate::checkout::credit::gather_granted;
 use crate::orders::origin::{Loss, carried_money};
 
-/// Brings an order up to date with its own online payment, and leaves the local replica current. If the provider cannot be asked, the order
-/// is only balanced with the refunds that are known.
+/// Brings an order up to date with its own online payment, and leaves the local replica current. If the provider cannot
+/// be asked, the order is only balanced with the refunds that are known.
 ///
 /// # Errors
 /// `NOT_READY` if the provider does not answer, and below cluster version 8.
@@ -48,8 +48,8 @@ pub fn read_payment(context: &Context, order: OrderId) -> BoxFuture<'_, Result<(
     .boxed()
 }
 
-/// Reads the payment `reference` of `order` at an account, whatever name the ledger has for that account. The payment may have bought
-/// nothing.
+/// Reads the payment `reference` of `order` at an account, whatever name the ledger has for that account. The payment
+/// may have bought nothing.
 ///
 /// # Errors
 /// The call has to be repeated.
@@ -132,7 +132,8 @@ pub(super) async fn follow_change(
     read_listed_payment(context, account, named.order, reference).await
 }
 
-/// Handles a webhook which states that `refunded` of a payment has gone back. Returns `false` if the payment has bought nothing.
+/// Handles a webhook which states that `refunded` of a payment has gone back. Returns `false` if the payment has bought
+/// nothing.
 pub(super) async fn follow_sum(
     context: &Context,
     account: &Account,

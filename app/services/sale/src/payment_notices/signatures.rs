@@ -16,7 +16,8 @@ pub(super) fn record_refusal(context: &Context, account: &Account, error: &Notic
     signatures.record_refusal(&account.name, &error.reason, age);
 }
 
-/// The age of an order whose payment this account has confirmed. One that a buyer has only begun need not have a webhook.
+/// The age of an order whose payment this account has confirmed. One that a buyer has only begun need not have a
+/// webhook.
 fn age_of_payment(context: &Context, account: &Account, order: &str) -> Option<Duration> {
     let id = text::parse_order(order)?;
     let Ok(opened) = context.read(id.home(), |ledger, _| {

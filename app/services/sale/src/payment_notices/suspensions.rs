@@ -1,4 +1,5 @@
-//! Suspension of a payment while the provider retries its failed capture or refund. A suspension expires after ten days (ADR 0144).
+//! Suspension of a payment while the provider retries its failed capture or refund. A suspension expires after ten days
+//! (ADR 0144).
 
 use std::collections::BTreeSet;
 
@@ -13,8 +14,8 @@ use super::inbox::stored_events;
 use super::location::Location;
 use super::{propose, send_again};
 
-/// Records the start or the end of a payment's suspension. A payment is suspended when its capture or refund has failed and the provider
-/// may retry it. A new suspension raises the alarm, even if the payment belongs to no paid order.
+/// Records the start or the end of a payment's suspension. A payment is suspended when its capture or refund has failed
+/// and the provider may retry it. A new suspension raises the alarm, even if the payment belongs to no paid order.
 pub(super) async fn follow(live: &Context, notice: SuspensionNotice) -> Result<(), Problem> {
     let SuspensionNotice { reference, report } = notice;
     let (order, home) = (report.order, report.order.home());
@@ -55,9 +56,9 @@ pub(super) async fn follow(live: &Context, notice: SuspensionNotice) -> Result<(
     Ok(())
 }
 
-/// Ends the suspensions of failed captures and refunds that the provider has not retried within [`REPETITION_PERIOD`], and posts those
-/// failures to the journal. An error in one shard or order is logged, and the next call tries again. Suspensions whose failure is
-/// unconfirmed are skipped; `doubtful_failures.rs` handles them.
+/// Ends the suspensions of failed captures and refunds that the provider has not retried within [`REPETITION_PERIOD`],
+/// and posts those failures to the journal. An error in one shard or order is logged, and the next call tries again.
+/// Suspensions whose failure is unconfirmed are skipped; `doubtful_failures.rs` handles them.
 pub async fn end_expired_suspensions(context: &Context) {
     // The report of a repetition may have been lost with the log's last entries.
     if context.backend.awaits_reconciliation() {
@@ -100,7 +101,8 @@ async fn end_expired_in(context: &Context, shard: ShardId) -> Result<(), Problem
     tick.await?;
     context.backend.catch_up(shard, deadline).await?;
     let due = context.read(shard, |ledger, _| expired(ledger, ledger.now()))?;
-    // An event that still waits in the inbox can be the repetition, so the suspension of its payment does not expire yet.
+    // An event that still waits in the inbox can be the repetition, so the suspension of its payment does not expire
+    // yet.
     let stored = stored_events(context).into_iter();
     let stored: BTreeSet<PaymentRef> = stored.filter_map(|(_, it)| Some(it?.payment)).collect();
     for (order, event) in due {

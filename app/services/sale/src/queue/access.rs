@@ -18,8 +18,8 @@ const TYPED_BYTES_MAX: usize = 256;
 /// Places at which a typed text is divided into a member number and its second value.
 const GAPS_MAX: usize = 8;
 
-/// The keyed hash of an access code or member number, ignoring case and punctuation. Leading zeros of member numbers are ignored too,
-/// because spreadsheets drop them.
+/// The keyed hash of an access code or member number, ignoring case and punctuation. Leading zeros of member numbers
+/// are ignored too, because spreadsheets drop them.
 pub fn hash_of_entry(key: &[u8; 16], kind: ListKind, entry: &str) -> u64 {
     let letters = letters(entry);
     match kind {
@@ -28,14 +28,14 @@ pub fn hash_of_entry(key: &[u8; 16], kind: ListKind, entry: &str) -> u64 {
     }
 }
 
-/// The keyed hash under which an access list stores an email address. It is computed from the person's id, which derives from the
-/// address.
+/// The keyed hash under which an access list stores an email address. It is computed from the person's id, which
+/// derives from the address.
 pub fn hash_of_person(key: &[u8; 16], person: BuyerId) -> u64 {
     hash(key, &person.0.to_be_bytes())
 }
 
-/// The keyed hash of a member number with the second value of its line. `number` is from [`hash_of_entry`], and `check` from
-/// [`hash_of_person`] or [`hash_of_check`].
+/// The keyed hash of a member number with the second value of its line. `number` is from [`hash_of_entry`], and `check`
+/// from [`hash_of_person`] or [`hash_of_check`].
 pub fn hash_of_member(key: &[u8; 16], number: u64, check: u64) -> u64 {
     hash(
         key,
@@ -43,7 +43,8 @@ pub fn hash_of_member(key: &[u8; 16], number: u64, check: u64) -> u64 {
     )
 }
 
-/// The keyed hash of a surname or a postcode, ignoring case, punctuation, accents and leading zeros. Müller, Mueller and Muller are equal.
+/// The keyed hash of a surname or a postcode, ignoring case, punctuation, accents and leading zeros. Müller, Mueller
+/// and Muller are equal.
 pub fn hash_of_check(key: &[u8; 16], value: &str) -> u64 {
     let spellings = [("ß", "ss"), ("ae", "a"), ("oe", "o"), ("ue", "u")].into_iter();
     let plain = charts::formats::words(value).concat();
@@ -51,8 +52,8 @@ pub fn hash_of_check(key: &[u8; 16], value: &str) -> u64 {
     hash(key, plain.trim_start_matches('0').as_bytes())
 }
 
-/// The keyed hash under which an access list stores a code, a member number or a person. The hash is never 0, because it also serves as the
-/// number of an access code, and the ledger refuses the number 0.
+/// The keyed hash under which an access list stores a code, a member number or a person. The hash is never 0, because
+/// it also serves as the number of an access code, and the ledger refuses the number 0.
 fn hash(key: &[u8; 16], bytes: &[u8]) -> u64 {
     let hash = Sha256::new().chain_update(b"usher access 1").chain_update(key);
     (text::id_of(hash.chain_update(bytes).finalize().into()) as u64).max(1)
@@ -65,11 +66,12 @@ pub struct LoadedAccess {
 }
 
 impl LoadedAccess {
-    /// Loads the lists that the organizer has uploaded to restrict who may join a sale phase, such as a list of email addresses.
+    /// Loads the lists that the organizer has uploaded to restrict who may join a sale phase, such as a list of email
+    /// addresses.
     ///
     /// # Errors
-    /// A front node cannot load lists, and returns an error that makes it forward the request to a core node. `NOT_READY` if a list's file
-    /// is not available on any node.
+    /// A front node cannot load lists, and returns an error that makes it forward the request to a core node.
+    /// `NOT_READY` if a list's file is not available on any node.
     pub async fn load(context: &SaleContext, access: &PhaseAccess) -> Result<Self, Problem> {
         let mut files = Vec::new();
         for file in access.files() {
@@ -81,15 +83,16 @@ impl LoadedAccess {
         Ok(Self { access, files })
     }
 
-    /// Whether a sale phase's uploaded access lists contain `hash`, the keyed hash of an access code, a member number or a person.
+    /// Whether a sale phase's uploaded access lists contain `hash`, the keyed hash of an access code, a member number
+    /// or a person.
     pub fn lists(&self, hash: u64) -> bool {
         let wanted = hash.to_be_bytes();
         let has = |file: &Bytes| file.as_chunks().0.binary_search(&wanted).is_ok();
         self.files.iter().any(has)
     }
 
-    /// Checks a typed access code. `None` if it is wrong, `Some(None)` for the shared code, and `Some(Some(number))` for a single-use
-    /// code, which the ledger binds to one buyer.
+    /// Checks a typed access code. `None` if it is wrong, `Some(None)` for the shared code, and `Some(Some(number))`
+    /// for a single-use code, which the ledger binds to one buyer.
     fn find(&self, typed: &str, person: BuyerId) -> Option<Option<u64>> {
         match &self.access {
             PhaseAccess::SharedCode(code) => (letters(code) == letters(typed)).then_some(None),
@@ -112,8 +115,8 @@ impl LoadedAccess {
         }
     }
 
-    /// The hash of the member number, if it is listed alone, with the caller's address, or with the rest of the text. Numbers, surnames
-    /// and postcodes can all contain spaces, so every division of the text is tried, in both orders.
+    /// The hash of the member number, if it is listed alone, with the caller's address, or with the rest of the text.
+    /// Numbers, surnames and postcodes can all contain spaces, so every division of the text is tried, in both orders.
     fn find_member(&self, key: &[u8; 16], typed: &str, person: BuyerId) -> Option<u64> {
         let number = |text: &str| hash_of_entry(key, ListKind::MemberNumbers, text);
         if self.lists(number(typed)) {
@@ -129,8 +132,8 @@ impl LoadedAccess {
     }
 }
 
-/// Checks that the caller may join the waiting room of a sale phase. Returns the number that identifies the caller's single-use access
-/// code; `None` if the phase does not use single-use codes.
+/// Checks that the caller may join the waiting room of a sale phase. Returns the number that identifies the caller's
+/// single-use access code; `None` if the phase does not use single-use codes.
 ///
 /// # Errors
 /// `VOUCHER_TRIES_MAX` after too many wrong codes.

@@ -1,13 +1,15 @@
-//! Proof-of-work challenges (ALTCHA's protocol v2, <https://altcha.org>). A client has to solve one to join a waiting room under high load,
-//! or to request unusually many sign-in codes.
+//! Proof-of-work challenges (ALTCHA's protocol v2, <https://altcha.org>). A client has to solve one to join a waiting
+//! room under high load, or to request unusually many sign-in codes.
 //!
-//! Proof of work makes it expensive to use thousands of accounts or email addresses while the node is busy. It does not prove that the
-//! client is human.
+//! Proof of work makes it expensive to use thousands of accounts or email addresses while the node is busy. It does not
+//! prove that the client is human.
 //!
-//! Each solution is valid for one [`Subject`], such as one buyer joining one event. Sending a solution again gains nothing: a person can
-//! join an event only once, and an unverified email address only once per challenge. So no node has to remember solutions.
+//! Each solution is valid for one [`Subject`], such as one buyer joining one event. Sending a solution again gains
+//! nothing: a person can join an event only once, and an unverified email address only once per challenge. So no node
+//! has to remember solutions.
 //!
-//! A client whose browser runs no scripts can wait instead: a challenge is accepted without a solution some time after it was issued.
+//! A client whose browser runs no scripts can wait instead: a challenge is accepted without a solution some time after
+//! it was issued.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
@@ -37,15 +39,15 @@ const KEY_BYTES: usize = 32;
 
 const VALID_MS: u64 = 10 * 60_000;
 
-/// How long a client has to wait, in milliseconds, until its proof-of-work challenge is accepted without a solution. Waiting is the
-/// alternative for browsers that run no scripts.
+/// How long a client has to wait, in milliseconds, until its proof-of-work challenge is accepted without a solution.
+/// Waiting is the alternative for browsers that run no scripts.
 const WAIT_MS: u64 = 60_000;
 
 /// The number of waiting room joins per second at one node up to which no proof of work is required.
 const FREE_PER_S: u32 = 200;
 
-/// The difficulty of the easiest proof-of-work challenge: the most attempts that a client needs to solve it. Under higher load, the
-/// difficulty is a multiple of this number.
+/// The difficulty of the easiest proof-of-work challenge: the most attempts that a client needs to solve it. Under
+/// higher load, the difficulty is a multiple of this number.
 const ATTEMPTS: u32 = 2_048;
 
 const ATTEMPTS_MAX: u32 = 16_384;
@@ -64,14 +66,14 @@ pub struct ChallengeResponse<'a> {
 pub struct Subject(Vec<u8>);
 
 impl Subject {
-    /// The subject for which a proof-of-work challenge is issued when `buyer` joins the waiting room of `event`. The solution is valid only
-    /// for this buyer and event.
+    /// The subject for which a proof-of-work challenge is issued when `buyer` joins the waiting room of `event`. The
+    /// solution is valid only for this buyer and event.
     pub fn joining(event: EventId, buyer: BuyerId) -> Self {
         Self([event.0.to_be_bytes(), buyer.0.to_be_bytes()].concat())
     }
 
-    /// Builds the value that ties a proof-of-work challenge to one request for a sign-in code. `sent` is the number of codes that this
-    /// person was sent recently.
+    /// Builds the value that ties a proof-of-work challenge to one request for a sign-in code. `sent` is the number of
+    /// codes that this person was sent recently.
     pub fn code(person: BuyerId, sent: usize) -> Self {
         let mut bytes = b"code".to_vec();
         bytes.extend(person.0.to_be_bytes());
@@ -87,8 +89,8 @@ impl Subject {
 /// Issues and verifies the proof-of-work challenges for joining a waiting room and for requesting sign-in codes.
 pub struct Challenges {
     mode: ChallengeMode,
-    /// Whether a solved proof-of-work challenge is accepted. If this is `false`, a client has to solve a CAPTCHA or wait for a minute
-    /// instead.
+    /// Whether a solved proof-of-work challenge is accepted. If this is `false`, a client has to solve a CAPTCHA or
+    /// wait for a minute instead.
     accepts_work: bool,
     /// The secret that signs challenges. All nodes share it, so each accepts the challenges of the others.
     secret: String,
@@ -104,8 +106,8 @@ struct JoinRate {
 }
 
 impl JoinRate {
-    /// Counts one waiting room join, and returns the current rate of joins per second. The rate is the count of the previous second or of
-    /// the current second, whichever is higher.
+    /// Counts one waiting room join, and returns the current rate of joins per second. The rate is the count of the
+    /// previous second or of the current second, whichever is higher.
     fn count(&mut self, now: Timestamp) -> u32 {
         let second = now.0 / 1_000;
         if second != self.second {
@@ -128,8 +130,9 @@ impl Challenges {
         }
     }
 
-    /// Checks the proof of work of a person who joins a waiting room. `solution` is the value of [`HEADER`]. A solution is needed while
-    /// many people are joining, and always if `is_required` is set. Returns a number that identifies the solved challenge.
+    /// Checks the proof of work of a person who joins a waiting room. `solution` is the value of [`HEADER`]. A solution
+    /// is needed while many people are joining, and always if `is_required` is set. Returns a number that identifies
+    /// the solved challenge.
     ///
     /// # Errors
     /// `CHALLENGE_REQUIRED` or `CHALLENGE_INVALID`, with a new challenge in the error's field `challenge`.
@@ -156,11 +159,13 @@ impl Challenges {
         self.demand(excess, detail, &subjects, solution, entropy, now)
     }
 
-    /// Checks that the client has solved a proof-of-work challenge for one of the actions in `subjects`. Returns a number that identifies
-    /// the solved challenge. `excess` multiplies the difficulty; if it is 0, no proof of work is required.
+    /// Checks that the client has solved a proof-of-work challenge for one of the actions in `subjects`. Returns a
+    /// number that identifies the solved challenge. `excess` multiplies the difficulty; if it is 0, no proof of work is
+    /// required.
     ///
     /// # Errors
-    /// `CHALLENGE_REQUIRED` with the text `detail`, or `CHALLENGE_INVALID`. Both contain a new challenge for the first subject.
+    /// `CHALLENGE_REQUIRED` with the text `detail`, or `CHALLENGE_INVALID`. Both contain a new challenge for the first
+    /// subject.
     pub fn demand(
         &self,
         excess: u32,
@@ -187,9 +192,9 @@ impl Challenges {
             .with("wait_until", text::time(now.plus_ms(WAIT_MS))))
     }
 
-    /// A keyed hash of `subject`, the action that a proof-of-work challenge permits. The challenge contains this hash instead of the
-    /// action, because the action includes a buyer's id. Anyone can request a challenge for any email address, and must not learn the id
-    /// that belongs to it.
+    /// A keyed hash of `subject`, the action that a proof-of-work challenge permits. The challenge contains this hash
+    /// instead of the action, because the action includes a buyer's id. Anyone can request a challenge for any email
+    /// address, and must not learn the id that belongs to it.
     fn name(&self, subject: &Subject) -> String {
         let hash = Sha256::new().chain_update(&self.secret);
         text::hex(&hash.chain_update(&subject.0).finalize()[..16])
@@ -240,8 +245,8 @@ impl Challenges {
         json!(signed.expect("HMAC takes keys of any length"))
     }
 
-    /// Verifies the solution of a proof-of-work challenge. Returns the first four bytes of the challenge's nonce as an id, or the reason
-    /// why the solution is refused.
+    /// Verifies the solution of a proof-of-work challenge. Returns the first four bytes of the challenge's nonce as an
+    /// id, or the reason why the solution is refused.
     fn verify(&self, subjects: &[Subject], solution: &str, now: Timestamp) -> Result<u32, &'static str> {
         let unreadable = "the solution is not a JSON document in Base64";
         let bytes = STANDARD.decode(solution).map_err(|_| unreadable)?;

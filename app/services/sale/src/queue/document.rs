@@ -1,5 +1,5 @@
-//! The public state of a waiting room. It is the same for all clients and cacheable for a second, so that a CDN can answer most
-//! polls and pages can compute the buyer's position themselves.
+//! The public state of a waiting room. It is the same for all clients and cacheable for a second, so that a CDN can
+//! answer most polls and pages can compute the buyer's position themselves.
 
 use api_types::problem::{Code, Problem};
 use api_types::queue::{QueueDocument, QueueSale};
@@ -11,8 +11,9 @@ use ledger::{SectionNo, Timestamp};
 
 use super::published::draw_document;
 
-/// The waiting room's state as it is shown to buyers. An event is shown as sold out if all of its available seats are kept for the waiting
-/// list. A ticket lottery (ballot) that has been drawn keeps the state `Lobby` until its sale opens.
+/// The waiting room's state as it is shown to buyers. An event is shown as sold out if all of its available seats are
+/// kept for the waiting list. A ticket lottery (ballot) that has been drawn keeps the state `Lobby` until its sale
+/// opens.
 pub(super) fn shown_state(record: &EventRecord, state: WaitingRoomState, now: Timestamp) -> WaitingRoomState {
     let rules = &record.plan.rules;
     let public = |section: &SectionNo| record.plan.area(*section).is_none_or(Area::is_public_admission);

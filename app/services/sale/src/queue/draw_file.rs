@@ -1,7 +1,8 @@
-//! The draw file: a downloadable list of all people who take part in a waiting room's draw. It is available once the roster is closed.
+//! The draw file: a downloadable list of all people who take part in a waiting room's draw. It is available once the
+//! roster is closed.
 //!
-//! The first line is a JSON object ([`DrawFileHead`]). Each further line has the pseudonym of one person and their group's tag, in the order of
-//! the roster. A file for two million people has 132 MB, so it is streamed in parts.
+//! The first line is a JSON object ([`DrawFileHead`]). Each further line has the pseudonym of one person and their
+//! group's tag, in the order of the roster. A file for two million people has 132 MB, so it is streamed in parts.
 
 use api_types::problem::{Code, Problem};
 use api_types::queue::DrawView;
@@ -17,11 +18,12 @@ use super::published::{DrawFileHead, UNVERIFIED};
 /// Most people whose lines are read at once while the draw file is streamed.
 const PART_PEOPLE: u64 = 4_096;
 
-/// Usual length of a line of the draw file: a pseudonym and a tag of 32 hexadecimal digits each, a space and a line break.
+/// Usual length of a line of the draw file: a pseudonym and a tag of 32 hexadecimal digits each, a space and a line
+/// break.
 const LINE_BYTES: usize = 66;
 
-/// The state of one download of the draw file, which lists the pseudonyms of all people in a waiting room's draw. The file is streamed in
-/// parts.
+/// The state of one download of the draw file, which lists the pseudonyms of all people in a waiting room's draw. The
+/// file is streamed in parts.
 pub struct DrawFile {
     pub head: DrawFileHead,
     event: EventId,
@@ -32,7 +34,8 @@ pub struct DrawFile {
 }
 
 impl DrawFile {
-    /// Prepares the download of the draw file, which lists the participants in the waiting room draw of an event or a sale phase.
+    /// Prepares the download of the draw file, which lists the participants in the waiting room draw of an event or a
+    /// sale phase.
     ///
     /// # Errors
     /// `NOT_DRAWN_YET` until the roster is closed.
@@ -87,7 +90,8 @@ impl DrawFile {
     /// Reads the next part of the draw file, with one person per line; `None` after the last part.
     ///
     /// # Errors
-    /// The event was removed, or its shard cannot be read. The connection has to be aborted, so that an incomplete file is not taken for the whole one.
+    /// The event was removed, or its shard cannot be read. The connection has to be aborted, so that an incomplete file
+    /// is not taken for the whole one.
     pub fn next_part(&mut self, backend: &dyn Backend) -> Result<Option<Bytes>, std::io::Error> {
         let (from, people) = (self.next, self.head.draw.n);
         if from >= people {

@@ -1,5 +1,6 @@
-//! The check that the waiting room has admitted a buyer who wants to hold seats. The queue token must belong to the buyer and be verified.
-//! Its roster entry must not have been lost in a rollback. The local replica must show that its position has been admitted.
+//! The check that the waiting room has admitted a buyer who wants to hold seats. The queue token must belong to the
+//! buyer and be verified. Its roster entry must not have been lost in a rollback. The local replica must show that its
+//! position has been admitted.
 
 use std::sync::Arc;
 
@@ -24,8 +25,8 @@ pub(crate) struct Admitted {
     pub(crate) ceiling_percent: u8,
 }
 
-/// Checks a buyer's queue token, and returns the queue pass with which they may hold seats. `None` if no queue pass is needed, because the
-/// event has no waiting room and does not sell in phases.
+/// Checks a buyer's queue token, and returns the queue pass with which they may hold seats. `None` if no queue pass is
+/// needed, because the event has no waiting room and does not sell in phases.
 pub(crate) fn check_pass(
     context: &SaleContext,
     record: &EventRecord,
@@ -74,7 +75,8 @@ pub(crate) fn check_pass(
         check_entry(room, &ticket).map(|()| (Position::of(room, rules, &ticket, now), room.is_stopped()))
     };
     let position = match context.read_room(room, locate)? {
-        // An old replica may lack the rollback after which the entry was made, or the end of a pause, which would prolong every turn.
+        // An old replica may lack the rollback after which the entry was made, or the end of a pause, which would
+        // prolong every turn.
         (Some(Err(_) | Ok((_, true))), _) => context.read_current_room(room, locate)?,
         (position, _) => position,
     };

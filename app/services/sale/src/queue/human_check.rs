@@ -1,7 +1,7 @@
 //! Verification of CAPTCHA responses, as an alternative to proof of work.
 //!
-//! [`HumanCheck`] has an implementation for each kind of service, and the configuration chooses one. A buyer who cannot pass the
-//! service's check can wait instead, as with proof of work.
+//! [`HumanCheck`] has an implementation for each kind of service, and the configuration chooses one. A buyer who cannot
+//! pass the service's check can wait instead, as with proof of work.
 
 use api_types::problem::{Code, Problem};
 use base::config::human_check::{Attempt, HumanCheck};
@@ -22,8 +22,8 @@ pub(crate) fn attempt(subject: &Subject, answer: &str) -> Attempt {
     Attempt(text::id_of(hash.finalize().into()))
 }
 
-/// Asks the CAPTCHA service to confirm the client's `answer`. If the answer is missing or not confirmed, returns the error `refusal`
-/// together with the CAPTCHA widget that the client should show.
+/// Asks the CAPTCHA service to confirm the client's `answer`. If the answer is missing or not confirmed, returns the
+/// error `refusal` together with the CAPTCHA widget that the client should show.
 pub async fn verify(
     service: &dyn HumanCheck,
     subject: &Subject,

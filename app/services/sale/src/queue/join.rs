@@ -27,7 +27,8 @@ use super::position::Position;
 use super::{access, human_check};
 use crate::events::sale_state::check_end;
 
-/// Adds the caller to the waiting room of an event or a phase, or verifies their position in it. Joining again gives the same position.
+/// Adds the caller to the waiting room of an event or a phase, or verifies their position in it. Joining again gives
+/// the same position.
 pub async fn join(
     context: &SaleContext,
     joins: &Arc<Joins>,
@@ -60,8 +61,8 @@ pub async fn join(
     answer(context, &record, buyer, mailbox.group, entry, true)
 }
 
-/// Adds a person who has not signed in to a waiting room. They give an email address, and verify it by signing in when their turn is near.
-/// Only a keyed hash of the address is stored.
+/// Adds a person who has not signed in to a waiting room. They give an email address, and verify it by signing in when
+/// their turn is near. Only a keyed hash of the address is stored.
 ///
 /// `count_join` applies the rate limit of the client's network.
 pub async fn join_unverified(
@@ -171,10 +172,11 @@ fn answer(
     })
 }
 
-/// Requires proof of work from a person who joins a waiting room, under high load or if `is_required` is set. If a CAPTCHA is configured,
-/// solving it is accepted instead.
+/// Requires proof of work from a person who joins a waiting room, under high load or if `is_required` is set. If a
+/// CAPTCHA is configured, solving it is accepted instead.
 ///
-/// Returns an id of the solved challenge. A solution that is sent again has the same id, so it gains no second entry in the waiting room.
+/// Returns an id of the solved challenge. A solution that is sent again has the same id, so it gains no second entry in
+/// the waiting room.
 async fn check_challenge(
     context: &SaleContext,
     challenges: &Challenges,
@@ -207,8 +209,8 @@ async fn join_in_batch(
     let (result, is_first) = joins.enqueue(record.plan.event, buyer, mailbox, kind)?;
     if is_first {
         let batches = propose_batches(context.clone(), joins.clone(), record.clone());
-        // The batches must not run within this request: if its client disconnected, the event's other joins would wait for ever. There
-        // is at most one such task per event.
+        // The batches must not run within this request: if its client disconnected, the event's other joins would wait
+        // for ever. There is at most one such task per event.
         context.tasks.spawn_always(batches);
     }
     match tokio::time::timeout(context.config.limits.deadline * 2, result).await {

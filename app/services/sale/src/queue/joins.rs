@@ -14,29 +14,33 @@ use tokio::time::timeout;
 /// The result of a join: the number of the buyer's entry in the waiting room's list of people.
 pub type JoinResult = Result<u64, Problem>;
 
-/// The maximum time for which requests to join a waiting room are collected before they are proposed to the log as one batch.
+/// The maximum time for which requests to join a waiting room are collected before they are proposed to the log as one
+/// batch.
 const WAIT_MAX: Duration = Duration::from_millis(10);
 
-/// A batch of waiting room joins is delayed to collect more joins only if the batch is expected to reach at least this size.
+/// A batch of waiting room joins is delayed to collect more joins only if the batch is expected to reach at least this
+/// size.
 const WAITING_BATCH_MIN: usize = 16;
 
-/// The target size of a batch of waiting room joins with unverified email addresses. These joins may wait longer for a full batch than
-/// verified joins do. They make up most of a large crowd, and their clients have already spent time on a proof-of-work challenge.
+/// The target size of a batch of waiting room joins with unverified email addresses. These joins may wait longer for a
+/// full batch than verified joins do. They make up most of a large crowd, and their clients have already spent time on
+/// a proof-of-work challenge.
 const UNVERIFIED_BATCH: usize = 64;
 const UNVERIFIED_WAIT_MAX: Duration = Duration::from_millis(50);
 
 /// The joins that wait for the next batch, by event. Verified and unverified joins have separate instances.
 pub struct Joins {
     waiting_max: usize,
-    /// The next batch of waiting room joins for each event. An entry is added when the task that proposes the event's batches starts, and
-    /// removed when that task ends. The entry's batch can be empty.
+    /// The next batch of waiting room joins for each event. An entry is added when the task that proposes the event's
+    /// batches starts, and removed when that task ends. The entry's batch can be empty.
     by_event: Mutex<HashMap<EventId, NextBatch>>,
 }
 
 #[derive(Default)]
 struct NextBatch {
     joins: Vec<PendingJoin>,
-    /// The number of joins at which this batch is full, and the channel that then wakes the task that proposes the batch.
+    /// The number of joins at which this batch is full, and the channel that then wakes the task that proposes the
+    /// batch.
     complete: Option<(usize, oneshot::Sender<()>)>,
 }
 
@@ -46,8 +50,8 @@ pub enum JoinKind {
     Verified,
     /// A join with a single-use access code, which has this number.
     WithCode(u64),
-    /// A join with an unverified email address. The value identifies the proof-of-work challenge that the client has solved, so that
-    /// sending the same solution again gains no second entry in the waiting room.
+    /// A join with an unverified email address. The value identifies the proof-of-work challenge that the client has
+    /// solved, so that sending the same solution again gains no second entry in the waiting room.
     Unverified(u32),
 }
 
@@ -67,8 +71,8 @@ impl Joins {
         }
     }
 
-    /// Adds a buyer to the next batch of joins. Returns a receiver for the join's result, and `true` if the caller has to start the task
-    /// that proposes the event's batches.
+    /// Adds a buyer to the next batch of joins. Returns a receiver for the join's result, and `true` if the caller has
+    /// to start the task that proposes the event's batches.
     #[doc(hidden)]
     pub fn enqueue(
         &self,
@@ -101,11 +105,11 @@ impl Joins {
         Ok((receiver, is_first))
     }
 
-    /// Takes the next batch of requests to join an event's waiting room. `previous` is the size of the previous batch. If the returned
-    /// batch is empty, the event's queue of requests is removed and the calling task must end.
+    /// Takes the next batch of requests to join an event's waiting room. `previous` is the size of the previous batch.
+    /// If the returned batch is empty, the event's queue of requests is removed and the calling task must end.
     ///
-    /// Each batch is one log entry, whose overhead equals the cost of dozens of joins. So under high load, the function waits briefly for
-    /// the batch to fill.
+    /// Each batch is one log entry, whose overhead equals the cost of dozens of joins. So under high load, the function
+    /// waits briefly for the batch to fill.
     #[doc(hidden)]
     pub async fn next_batch(&self, event: EventId, previous: usize) -> Vec<PendingJoin> {
         if let Some((wait_max, complete)) = self.expect_joins(event, previous) {
@@ -123,8 +127,8 @@ impl Joins {
         next.joins.drain(..count).collect()
     }
 
-    /// Decides whether the next batch of waiting room joins should wait for more joins. Returns the maximum wait, and a receiver that
-    /// resolves when the batch is full. Returns `None` if the batch should be proposed at once.
+    /// Decides whether the next batch of waiting room joins should wait for more joins. Returns the maximum wait, and a
+    /// receiver that resolves when the batch is full. Returns `None` if the batch should be proposed at once.
     fn expect_joins(&self, event: EventId, previous: usize) -> Option<(Duration, oneshot::Receiver<()>)> {
         let mut by_event = self.by_event();
         let next = by_event.get_mut(&event)?;

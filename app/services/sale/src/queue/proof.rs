@@ -12,8 +12,8 @@ use super::position::check_entry;
 /// The proof with which the holder of a queue token can verify that the draw gave them their position.
 ///
 /// # Errors
-/// `NOT_DRAWN_YET` before the draw, and for a buyer who joined after the roster was closed. `QUEUE_TOKEN_INVALID` if a restore
-/// or a repair has lost the token's entry.
+/// `NOT_DRAWN_YET` before the draw, and for a buyer who joined after the roster was closed. `QUEUE_TOKEN_INVALID` if a
+/// restore or a repair has lost the token's entry.
 pub fn proof(context: &Context, token: &str) -> Result<ProofDocument, Problem> {
     let ticket = context.queue_tokens.authenticate(token)?;
     let record = context.event_or_phase(ticket.event)?;

@@ -1,5 +1,5 @@
-//! The published data of a waiting room's draw, with which anyone can recompute the result. `usher verify-draw` reads this data, so its
-//! fields must stay compatible (docs/internals/draw-algorithm.md).
+//! The published data of a waiting room's draw, with which anyone can recompute the result. `usher verify-draw` reads
+//! this data, so its fields must stay compatible (docs/internals/draw-algorithm.md).
 
 use api_types::queue::{BeaconDraw, DrawDocument, DrawView, SecretDraw};
 use catalogue::text;
@@ -8,8 +8,8 @@ use ledger::queue::RoomView;
 use ledger::queue::draw::commitment;
 use serde::{Deserialize, Serialize};
 
-/// The published data with which anyone can verify a waiting room's draw. `None` if the event has no waiting room. If the draw uses a
-/// public randomness beacon, the result is also `None` until the roster is closed.
+/// The published data with which anyone can verify a waiting room's draw. `None` if the event has no waiting room. If
+/// the draw uses a public randomness beacon, the result is also `None` until the roster is closed.
 pub(crate) fn draw_document(room: RoomView<'_>, rules: &EventRules) -> Option<DrawDocument> {
     let draw = room.draw();
     let seed = draw.map(|draw| text::hex(&draw.seed));

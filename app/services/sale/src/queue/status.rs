@@ -43,9 +43,9 @@ pub async fn status(context: &SaleContext, token: &str) -> Result<QueueStatusAns
     })
 }
 
-/// Corrects the deadline until which a buyer who was admitted from the waiting room may reserve seats. If the buyer's home shard has
-/// recorded an earlier deadline, the returned position has that deadline. The home shard does so when the buyer gets a cooldown for
-/// repeatedly holding seats without paying.
+/// Corrects the deadline until which a buyer who was admitted from the waiting room may reserve seats. If the buyer's
+/// home shard has recorded an earlier deadline, the returned position has that deadline. The home shard does so when
+/// the buyer gets a cooldown for repeatedly holding seats without paying.
 async fn within_session(
     context: &SaleContext,
     record: &EventRecord,
@@ -67,7 +67,8 @@ async fn within_session(
     })
 }
 
-/// The queue status "waiting", without a position. It is returned while the local replica does not have the waiting room yet.
+/// The queue status "waiting", without a position. It is returned while the local replica does not have the waiting
+/// room yet.
 fn before_draw(group: Option<String>) -> QueueStatusAnswer {
     QueueStatusAnswer {
         status: "waiting".into(),
@@ -137,15 +138,16 @@ pub fn answer(position: &Position, beacon: Beacon, index: u64, now: Timestamp) -
     }
 }
 
-/// Milliseconds until a client should poll for the queue position that the draw gives it. The delay varies with `index`, the client's index
-/// in the roster, so that clients do not all poll at once.
+/// Milliseconds until a client should poll for the queue position that the draw gives it. The delay varies with
+/// `index`, the client's index in the roster, so that clients do not all poll at once.
 fn after_draw_ms(draw_at: Timestamp, index: u64, now: Timestamp) -> u64 {
     let spread = index / 64 % (POLL_MS_MAX / 3);
     (draw_at.since_ms(now) + spread).clamp(POLL_MS_MIN, POLL_MS_MAX)
 }
 
-/// Milliseconds until a client should poll its position in the waiting room again. The interval is a fortieth of the expected wait, within
-/// fixed limits. Buyers near the front thus get frequent updates, and buyers far back poll rarely.
+/// Milliseconds until a client should poll its position in the waiting room again. The interval is a fortieth of the
+/// expected wait, within fixed limits. Buyers near the front thus get frequent updates, and buyers far back poll
+/// rarely.
 fn poll_after_ms(position: &Position, status: &str) -> u64 {
     let rate = u64::from(position.admit_per_minute);
     match (status, position.admitted_ahead()) {

@@ -1,7 +1,8 @@
-//! Manual submission of the random value that decides a waiting room's draw. The value comes from a public randomness beacon.
+//! Manual submission of the random value that decides a waiting room's draw. The value comes from a public randomness
+//! beacon.
 //!
-//! Nodes normally fetch the value themselves. If they cannot reach the beacon, or an operator blocks their access, anyone can submit the
-//! value. This is safe because each round of the beacon has exactly one valid value.
+//! Nodes normally fetch the value themselves. If they cannot reach the beacon, or an operator blocks their access,
+//! anyone can submit the value. This is safe because each round of the beacon has exactly one valid value.
 
 use api_types::problem::{Code, Problem};
 use api_types::queue::{BeaconValue, DrawView};

@@ -1,13 +1,15 @@
 //! The billing address of an invoice.
 //!
-//! The address is personal data, so it is kept in the people's store. Until an invoice uses it, it expires like the buyer's other checkout
-//! answers. Afterwards it is kept for the statutory retention period.
+//! The address is personal data, so it is kept in the people's store. Until an invoice uses it, it expires like the
+//! buyer's other checkout answers. Afterwards it is kept for the statutory retention period.
 //!
-//! An address given before the payment appears on the first document. Each later address cancels and replaces the issued invoices.
+//! An address given before the payment appears on the first document. Each later address cancels and replaces the
+//! issued invoices.
 //!
-//! A change has two steps. First the people's store saves the new address by compare-and-set, and then the ledger issues the documents. An
-//! address saved for a replacement invoice is never overwritten, because the second step may still be in flight. The next request completes
-//! that step before it makes its own change. So each invoice number has exactly one recipient.
+//! A change has two steps. First the people's store saves the new address by compare-and-set, and then the ledger
+//! issues the documents. An address saved for a replacement invoice is never overwritten, because the second step may
+//! still be in flight. The next request completes that step before it makes its own change. So each invoice number has
+//! exactly one recipient.
 
 use api_types::problem::{Code, Problem};
 use api_types::receipts::Address;
@@ -35,8 +37,8 @@ use crate::orders::{FoundOrder, find_as_customer, find_visible};
 
 const DAY_MS: u64 = 24 * 3_600_000;
 
-/// The number of days during which a buyer can add or correct an order's billing address. They count from the event or from the payment,
-/// whichever is later.
+/// The number of days during which a buyer can add or correct an order's billing address. They count from the event or
+/// from the payment, whichever is later.
 const CHANGED_DAYS: u64 = 60;
 
 /// How long a billing address that no invoice uses is kept after the period for changing it has ended.
@@ -67,8 +69,8 @@ pub fn read_address(address: Address) -> Result<Address, Problem> {
     })
 }
 
-/// The time until which the buyer can add or correct the billing address. `None` if the event has no tax details, because then no invoice
-/// can be issued to a company.
+/// The time until which the buyer can add or correct the billing address. `None` if the event has no tax details,
+/// because then no invoice can be issued to a company.
 pub(super) fn changed_until(record: &EventRecord, order: &Order, now: Timestamp) -> Option<Timestamp> {
     let invoice = order.invoice();
     let facts = match &invoice {
@@ -88,9 +90,9 @@ pub(super) fn changed_until(record: &EventRecord, order: &Order, now: Timestamp)
     Some(last.plus_ms(CHANGED_DAYS * DAY_MS))
 }
 
-/// Whether an order's invoices can be cancelled and reissued with another billing address. Some invoiced amount must still be unrefunded,
-/// such as €20 of an invoice of €50. Also, the order must not have reached the limit of address changes; `recipient` is the number of
-/// changes so far.
+/// Whether an order's invoices can be cancelled and reissued with another billing address. Some invoiced amount must
+/// still be unrefunded, such as €20 of an invoice of €50. Also, the order must not have reached the limit of address
+/// changes; `recipient` is the number of changes so far.
 fn can_reissue(order: &Order, recipient: u8) -> bool {
     order.invoice().is_some_and(|invoice| {
         let left = invoice.remainders(order, usize::MAX);
@@ -98,23 +100,25 @@ fn can_reissue(order: &Order, recipient: u8) -> bool {
     })
 }
 
-/// Whether a receipt or an invoice has been issued for the order. If so, changing the billing address requires cancelling that document and
-/// issuing a replacement.
+/// Whether a receipt or an invoice has been issued for the order. If so, changing the billing address requires
+/// cancelling that document and issuing a replacement.
 fn is_issued(order: &Order, stored: &Stored) -> bool {
     stored.saved.is_invoiced || order.invoice().is_some()
 }
 
-/// Whether an order's billing address can still be changed: no document was issued yet, or the issued ones can be replaced.
+/// Whether an order's billing address can still be changed: no document was issued yet, or the issued ones can be
+/// replaced.
 pub(super) fn can_change(order: &Order, stored: &Stored) -> bool {
     !is_issued(order, stored) || can_reissue(order, recipients::current(order))
 }
 
-/// Sets the billing address of an order, so that its invoice is addressed to a company. This is possible until 60 days after the payment or
-/// the event, whichever is later. A receipt or an invoice that was issued without this address is cancelled and replaced.
+/// Sets the billing address of an order, so that its invoice is addressed to a company. This is possible until 60 days
+/// after the payment or the event, whichever is later. A receipt or an invoice that was issued without this address is
+/// cancelled and replaced.
 ///
 /// # Errors
-/// `INVOICE_ADDRESS_CLOSED` after that time, or if the invoice cannot be replaced. After an unknown outcome, the same request
-/// completes the change.
+/// `INVOICE_ADDRESS_CLOSED` after that time, or if the invoice cannot be replaced. After an unknown outcome, the same
+/// request completes the change.
 pub async fn change(
     context: &Context,
     caller: Caller,
@@ -149,7 +153,8 @@ pub async fn change(
     Ok(address)
 }
 
-/// Validates and stores an order's billing address, and replaces issued invoices. Unlike [`change`], it does not check rights.
+/// Validates and stores an order's billing address, and replaces issued invoices. Unlike [`change`], it does not check
+/// rights.
 pub async fn save(context: &Context, order: &Order, address: Address) -> Result<Address, Problem> {
     replace(context, order, None, address).await
 }
@@ -198,8 +203,8 @@ fn closed() -> Problem {
     Problem::new(Code::INVOICE_ADDRESS_CLOSED, detail)
 }
 
-/// Repeats a change of a billing address while it fails because of a concurrent change. `attempt` has to read the stored address again each
-/// time.
+/// Repeats a change of a billing address while it fails because of a concurrent change. `attempt` has to read the
+/// stored address again each time.
 async fn retry_on_conflict<T, F>(attempt: impl Fn() -> F) -> Result<T, Problem>
 where
     F: Future<Output = Result<T, Problem>>,
@@ -213,8 +218,9 @@ where
     attempt().await
 }
 
-/// Cancels an order's invoices and issues replacements with the billing address `address`. Nothing is replaced if the invoices already have
-/// that address. The address is stored before the replacements are issued, so that every replacement has an address.
+/// Cancels an order's invoices and issues replacements with the billing address `address`. Nothing is replaced if the
+/// invoices already have that address. The address is stored before the replacements are issued, so that every
+/// replacement has an address.
 async fn reissue(
     context: &Context,
     record: &EventRecord,
@@ -264,7 +270,8 @@ pub async fn copy(
     }
 }
 
-/// Copies the current billing address of the order `old` to the order `new`, when tickets are exchanged for another date.
+/// Copies the current billing address of the order `old` to the order `new`, when tickets are exchanged for another
+/// date.
 pub async fn copy_recipient(context: &Context, old: &Order, target: &EventRecord, new: OrderId) -> Result<(), Problem> {
     let (stored, details) = (current_addresses(context, old).await?, &target.details);
     let present = stored.recipients.get(recipients::current(old));
@@ -295,7 +302,8 @@ pub async fn copy_recipient(context: &Context, old: &Order, target: &EventRecord
     }
 }
 
-/// Extends the retention of an order's billing address before its payment. The address of an unpaid order expires after a week.
+/// Extends the retention of an order's billing address before its payment. The address of an unpaid order expires after
+/// a week.
 pub(crate) async fn keep_for_payment(context: &Context, found: &FoundOrder) -> Result<(), Problem> {
     let FoundOrder::Open(order) = found else {
         return Ok(());
@@ -319,8 +327,9 @@ pub(crate) async fn keep_for_payment(context: &Context, found: &FoundOrder) -> R
     .await
 }
 
-/// Marks an order's billing address as used on an invoice, before the invoice is downloaded. From then on, the address and the buyer's
-/// printed contact details are kept for the statutory retention period of the seller's country. Returns the billing addresses to print.
+/// Marks an order's billing address as used on an invoice, before the invoice is downloaded. From then on, the address
+/// and the buyer's printed contact details are kept for the statutory retention period of the seller's country. Returns
+/// the billing addresses to print.
 pub(super) async fn keep_for_invoice(
     context: &Context,
     record: &EventRecord,
@@ -349,8 +358,9 @@ pub(super) async fn keep_for_invoice(
     .await
 }
 
-/// Prepares the update of an order's stored billing address for the download of an invoice. The update marks the address as invoiced, sets
-/// its statutory retention period, and adds the buyer's contact details. Returns `None` if `stored` needs no update.
+/// Prepares the update of an order's stored billing address for the download of an invoice. The update marks the
+/// address as invoiced, sets its statutory retention period, and adds the buyer's contact details. Returns `None` if
+/// `stored` needs no update.
 fn as_invoiced(
     context: &Context,
     record: &EventRecord,
@@ -390,7 +400,8 @@ fn seller_country(record: &EventRecord, order: &Order) -> String {
     tax.map_or(String::new(), |tax| tax.seller.country)
 }
 
-/// The end of an invoice's statutory retention: 7 years after its year of issue in Austria, 8 in Germany, and 10 elsewhere.
+/// The end of an invoice's statutory retention: 7 years after its year of issue in Austria, 8 in Germany, and 10
+/// elsewhere.
 #[doc(hidden)]
 pub fn books_until(country: &str, issued_at: Timestamp) -> Timestamp {
     let years = match country {
@@ -406,7 +417,8 @@ pub fn books_until(country: &str, issued_at: Timestamp) -> Timestamp {
     Timestamp(u64::try_from(ms).unwrap_or(0))
 }
 
-/// An order's stored [`InvoiceAddress`] together with its decrypted content. The default value stands for an order without one.
+/// An order's stored [`InvoiceAddress`] together with its decrypted content. The default value stands for an order
+/// without one.
 #[derive(Clone, Default)]
 pub(super) struct Stored {
     /// The order's billing addresses, decrypted from the stored record `saved`.
@@ -414,7 +426,8 @@ pub(super) struct Stored {
     saved: InvoiceAddress,
 }
 
-/// Puts `address` into an order's list of billing addresses at the index `number`, drops all later entries, and returns the encrypted list.
+/// Puts `address` into an order's list of billing addresses at the index `number`, drops all later entries, and returns
+/// the encrypted list.
 fn seal_with(context: &Context, mut recipients: Recipients, number: u8, address: &Address) -> Bytes {
     let recipient = Recipient {
         address: address.clone(),

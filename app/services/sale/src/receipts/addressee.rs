@@ -1,8 +1,8 @@
 //! The buyer's name, email address and language as they appear on receipts and invoices.
 //!
-//! All documents for one billing address use the values from the time of the first of these documents. A correction is thus addressed like
-//! the invoice that it corrects. Erasing the buyer's personal data removes the values from receipts. A company's invoice must be retained
-//! by law, so its values are stored with the billing address.
+//! All documents for one billing address use the values from the time of the first of these documents. A correction is
+//! thus addressed like the invoice that it corrects. Erasing the buyer's personal data removes the values from
+//! receipts. A company's invoice must be retained by law, so its values are stored with the billing address.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -15,8 +15,8 @@ use locale::Language;
 use super::recipients::Recipients;
 use crate::orders::recipient::recipient_at;
 
-/// Returns the buyer's profile as it is printed on the documents for the order's billing address with the index `number`. The profile's
-/// email address is empty if the buyer has none.
+/// Returns the buyer's profile as it is printed on the documents for the order's billing address with the index
+/// `number`. The profile's email address is empty if the buyer has none.
 pub fn of(
     context: &Context,
     order: &Order,

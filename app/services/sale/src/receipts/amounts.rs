@@ -1,10 +1,10 @@
 //! Amounts on invoices.
 //!
-//! Prices include tax. The tax is computed on the total at each rate and rounded once, so the sums agree to the cent. Three tickets of
-//! €10 at 19 % contain €4.79, not 3 × €1.60.
+//! Prices include tax. The tax is computed on the total at each rate and rounded once, so the sums agree to the cent.
+//! Three tickets of €10 at 19 % contain €4.79, not 3 × €1.60.
 //!
-//! A correction reverses the difference between the tax before and after the return, so all corrections together reverse exactly the
-//! invoice's tax. Returning those tickets one by one reverses €1.60, €1.59 and €1.60.
+//! A correction reverses the difference between the tax before and after the return, so all corrections together
+//! reverse exactly the invoice's tax. Returning those tickets one by one reverses €1.60, €1.59 and €1.60.
 
 use catalogue::TaxRate;
 use ledger::Money;
@@ -55,8 +55,9 @@ impl Amounts {
         self.rates.iter().map(|sum| sum.tax).sum()
     }
 
-    /// Converts an invoice's amounts to fewer decimals, by dividing them by `unit`. Running sums are rounded instead of single lines, so
-    /// that the lines still add up to the total. For example, with `unit` 10, two lines of 1005 become 101 and 100, and their total is 201.
+    /// Converts an invoice's amounts to fewer decimals, by dividing them by `unit`. Running sums are rounded instead of
+    /// single lines, so that the lines still add up to the total. For example, with `unit` 10, two lines of 1005 become
+    /// 101 and 100, and their total is 201.
     pub fn rounded(&self, unit: u64) -> Self {
         let round = |amount: Money| Money(amount.0.saturating_add(unit / 2) / unit);
         let mut rounded = self.clone();
@@ -78,7 +79,8 @@ impl Amounts {
     }
 }
 
-/// The tax included in a gross amount, rounded to the nearest minor unit: 1000 at 1900 basis points (19 %) includes 160.
+/// The tax included in a gross amount, rounded to the nearest minor unit: 1000 at 1900 basis points (19 %)
+/// includes 160.
 pub fn tax_in(paid: Money, basis_points: u16) -> Money {
     let (paid, rate) = (u128::from(paid.0), u128::from(basis_points));
     let whole = 10_000 + rate;
@@ -86,8 +88,9 @@ pub fn tax_in(paid: Money, basis_points: u16) -> Money {
     u64::try_from(tax).map_or(Money::MAX, Money)
 }
 
-/// Groups the items `sold` into the lines of an invoice or a correction, and computes their tax. For an invoice, `kept` is empty. For a
-/// correction, `sold` are the refunded items, and `kept` are the items that remain on the corrected invoice.
+/// Groups the items `sold` into the lines of an invoice or a correction, and computes their tax. For an invoice, `kept`
+/// is empty. For a correction, `sold` are the refunded items, and `kept` are the items that remain on the corrected
+/// invoice.
 pub fn amounts(sold: &[Sold], kept: &[Sold]) -> Amounts {
     let mut amounts = Amounts::default();
     for one in sold {

@@ -22,15 +22,16 @@ use crate::orders::reservation::has_complimentary;
 use crate::texts::InvoiceTexts;
 use crate::tickets::words::order_name;
 
-/// The content of one billing document of an order: a receipt, an invoice, a correction, a cancellation or a pro forma invoice.
+/// The content of one billing document of an order: a receipt, an invoice, a correction, a cancellation or a pro forma
+/// invoice.
 #[derive(Clone)]
 pub struct Content {
     pub number: String,
     pub issued_at: Timestamp,
     /// Number and issue time of the invoice that this document corrects or cancels; `None` for an invoice or a receipt.
     pub corrects: Option<(String, Timestamp)>,
-    /// Whether this document cancels an invoice so that the invoice can be reissued with another billing address. A cancellation refunds no
-    /// money.
+    /// Whether this document cancels an invoice so that the invoice can be reissued with another billing address. A
+    /// cancellation refunds no money.
     pub is_cancellation: bool,
     /// Number and issue time of the cancelled invoice that this document replaces; `None` if it replaces none.
     pub replaces: Option<(String, Timestamp)>,
@@ -59,12 +60,14 @@ pub struct Demand {
     pub due_at: Timestamp,
     pub account: BankAccount,
     pub reference: String,
-    /// The note that is printed on a pro forma invoice. It says that the document is not a tax invoice, and when the document expires.
+    /// The note that is printed on a pro forma invoice. It says that the document is not a tax invoice, and when the
+    /// document expires.
     pub note: String,
 }
 
 impl Content {
-    /// Whether the document has everything that an e-invoice (EN 16931) requires: tax details, a billing address and at least one line.
+    /// Whether the document has everything that an e-invoice (EN 16931) requires: tax details, a billing address and at
+    /// least one line.
     pub fn is_structured(&self) -> bool {
         self.facts.tax.is_some() && self.address.is_some() && !self.amounts.lines.is_empty()
     }
@@ -78,8 +81,8 @@ impl Content {
 pub struct Product<'a> {
     facts: &'a InvoiceFacts,
     area: Option<&'a InvoicedArea>,
-    /// The product's name on the invoice. For seats, it is the name of their block in the hall. For an area, it is the area's name with the
-    /// days on which its tickets are valid.
+    /// The product's name on the invoice. For seats, it is the name of their block in the hall. For an area, it is the
+    /// area's name with the days on which its tickets are valid.
     name: String,
     is_extra: bool,
 }
@@ -104,7 +107,8 @@ impl<'a> Product<'a> {
         }
     }
 
-    /// If the product's name begins with `name`, replaces that beginning with `label`. This is used to translate the name for an email.
+    /// If the product's name begins with `name`, replaces that beginning with `label`. This is used to translate the
+    /// name for an email.
     pub(super) fn renamed(mut self, name: &str, label: &str) -> Self {
         if self.name.starts_with(name) {
             self.name.replace_range(..name.len(), label);
@@ -121,8 +125,8 @@ impl<'a> Product<'a> {
         }
     }
 
-    /// The tax rate of a ticket type, and the fee in its price. Extras have no fee. If the event has no tax details, there is no tax rate,
-    /// even if the area defines one.
+    /// The tax rate of a ticket type, and the fee in its price. Extras have no fee. If the event has no tax details,
+    /// there is no tax rate, even if the area defines one.
     pub fn tax_terms(&self, kind: u8) -> (Option<&'a TaxRate>, Option<&'a Fee>) {
         let Some(tax) = &self.facts.tax else {
             return (None, None);
@@ -132,8 +136,8 @@ impl<'a> Product<'a> {
         (rate, tax.fee.as_ref().filter(|_| !self.is_extra))
     }
 
-    /// Splits a ticket's price into two invoice items, the ticket and the included fee, each with its own tax rate. For example, €50 with a
-    /// fee of €2 become €48 and €2.
+    /// Splits a ticket's price into two invoice items, the ticket and the included fee, each with its own tax rate. For
+    /// example, €50 with a fee of €2 become €48 and €2.
     fn split(&self, kind: u8, paid: Money, name: String, t: &InvoiceTexts) -> Vec<Sold> {
         let (rate, fee) = self.tax_terms(kind);
         let fee_paid = fee.map_or(Money::ZERO, |fee| fee.amount.min(paid));
@@ -152,16 +156,16 @@ impl<'a> Product<'a> {
         sold
     }
 
-    /// The start time of a product: the start of its first day if it has its own days, and otherwise the start of the event. Extras do not
-    /// use the event's start. `None` if no time applies.
+    /// The start time of a product: the start of its first day if it has its own days, and otherwise the start of the
+    /// event. Extras do not use the event's start. `None` if no time applies.
     fn starts_at(&self) -> Option<Timestamp> {
         let own = self.area.and_then(|area| area.starts_at);
         own.or(self.facts.starts_at.filter(|_| !self.is_extra))
     }
 }
 
-/// A copy of `facts`, the event details that an invoice prints, in which the event's date is replaced by the first day on which the tickets
-/// in `seats` are valid.
+/// A copy of `facts`, the event details that an invoice prints, in which the event's date is replaced by the first day
+/// on which the tickets in `seats` are valid.
 fn dated(places: &Places<'_>, order: &Order, seats: PlaceMask, facts: &InvoiceFacts) -> InvoiceFacts {
     let mut dated = facts.clone();
     if !facts.areas.is_empty() {
@@ -209,8 +213,8 @@ fn tickets(
     tickets
 }
 
-/// The current state of one invoice while its corrections and replacements are built one after the other: its latest version, its tax
-/// details, and what has not been refunded yet.
+/// The current state of one invoice while its corrections and replacements are built one after the other: its latest
+/// version, its tax details, and what has not been refunded yet.
 struct Open {
     /// The content of the invoice. If the invoice was replaced, this is the content of its latest replacement.
     latest: Content,
@@ -219,8 +223,8 @@ struct Open {
     remainder: Remainder,
 }
 
-/// Builds all receipts, invoices and corrections of an order, oldest first. `facts` are the event details printed on the first invoice,
-/// from [`facts::of_order`]. If `recipients` is `None`, the documents have no billing addresses.
+/// Builds all receipts, invoices and corrections of an order, oldest first. `facts` are the event details printed on
+/// the first invoice, from [`facts::of_order`]. If `recipients` is `None`, the documents have no billing addresses.
 pub fn all(
     places: &Places<'_>,
     order: &Order,

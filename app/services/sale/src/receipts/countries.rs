@@ -9,8 +9,8 @@ const COUNTRIES: &str = "\
     NR NU NZ OM PA PE PF PG PH PK PL PM PN PR PS PT PW PY QA RE RO RS RU RW SA SB SC SD SE SG SH SI SJ SK SL SM SN SO SR SS ST SV \
     SX SY SZ TC TD TF TG TH TJ TK TL TM TN TO TR TT TV TW TZ UA UG UM US UY UZ VA VC VE VG VI VN VU WF WS XI XK YE YT ZA ZM ZW";
 
-/// Countries in which every address is known to have a postcode. In all other countries the postcode is optional, as the e-invoicing
-/// standard EN 16931 allows.
+/// Countries in which every address is known to have a postcode. In all other countries the postcode is optional, as
+/// the e-invoicing standard EN 16931 allows.
 const WITH_POSTCODES: &str = "\
     AT AU BE BG BR CA CH CY CZ DE DK EE ES FI FR GB GR HR HU IN IS IT JP LI LT LU LV MT MX NL NO NZ PL PT RO SE SI SK US XI";
 
@@ -18,7 +18,8 @@ fn contains(list: &str, code: &str) -> bool {
     list.split(' ').any(|known| known == code)
 }
 
-/// The ISO code of the country with these two capital letters; `None` if there is none. The EU's `UK` and `EL` become `GB` and `GR`.
+/// The ISO code of the country with these two capital letters; `None` if there is none. The EU's `UK` and `EL` become
+/// `GB` and `GR`.
 pub fn country(code: &str) -> Option<&str> {
     match code {
         "UK" => Some("GB"),

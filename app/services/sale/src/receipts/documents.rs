@@ -32,7 +32,8 @@ struct Found {
 }
 
 impl Found {
-    /// Loads an order that the caller may see, with its event and billing addresses. `None` if the order has ended unpaid.
+    /// Loads an order that the caller may see, with its event and billing addresses. `None` if the order has ended
+    /// unpaid.
     async fn read(context: &Context, caller: &Caller, id: &str) -> Result<Option<Self>, Problem> {
         let (found, _) = find_visible(context, id, caller, Task::Counter, false).await?;
         let FoundOrder::Open(mut order) = found else {
@@ -128,8 +129,8 @@ async fn require_buyer_visible(context: &Context, caller: &Caller, found: &Found
     Ok(())
 }
 
-/// Whether the caller may see the buyer's personal details, which are printed on receipts. Staff whose role only allows reading orders may
-/// see the amounts of a receipt, but not these details.
+/// Whether the caller may see the buyer's personal details, which are printed on receipts. Staff whose role only allows
+/// reading orders may see the amounts of a receipt, but not these details.
 async fn may_see_buyer(
     context: &Context,
     caller: &Caller,
@@ -156,7 +157,8 @@ fn receipt_view(record: &EventRecord, content: &Content) -> ReceiptView {
     }
 }
 
-/// Returns one billing document of a paid order as a PDF: its receipt or invoice, or a later document such as a correction.
+/// Returns one billing document of a paid order as a PDF: its receipt or invoice, or a later document such as a
+/// correction.
 pub async fn pdf(context: &Context, caller: &Caller, id: &str, query: FileQuery) -> Result<Vec<u8>, Problem> {
     let (record, content, buyer) = document(context, caller, id, query).await?;
     let at = stated_time(content.issued_at);
@@ -183,8 +185,8 @@ pub async fn xml(context: &Context, caller: &Caller, id: &str, query: FileQuery)
     })
 }
 
-/// Builds the billing document that `query` selects; by default, the invoice for the current billing address. Also returns the event, and
-/// the buyer's profile as the document prints it.
+/// Builds the billing document that `query` selects; by default, the invoice for the current billing address. Also
+/// returns the event, and the buyer's profile as the document prints it.
 async fn document(
     context: &Context,
     caller: &Caller,
@@ -205,7 +207,8 @@ async fn document(
         (None, None) => all.iter().position(is_current).ok_or_else(none)?,
     };
     let recipient = all.get(position).ok_or_else(none)?.recipient;
-    // The wait covers the newest document, because `keep_for_invoice` freezes the details of every recipient's documents.
+    // The wait covers the newest document, because `keep_for_invoice` freezes the details of every recipient's
+    // documents.
     let newest = all.iter().map(|it| it.issued_at).max();
     context.wait_until_fixed(newest.unwrap_or_default()).await?;
     found.addresses = address::keep_for_invoice(context, record, order, found.addresses).await?;

@@ -1,5 +1,5 @@
-//! Snapshots of the event details that invoices print: name, venue, time, seller, tax rates and the days of areas. An invoice keeps the
-//! details that applied when its order was paid.
+//! Snapshots of the event details that invoices print: name, venue, time, seller, tax rates and the days of areas. An
+//! invoice keeps the details that applied when its order was paid.
 
 use api_types::problem::{Code, Problem};
 use base::Context;
@@ -11,13 +11,13 @@ use ledger::orders::Order;
 
 use crate::events::about::place_line;
 
-/// Safety margin for clock differences between nodes. An event is treated as possibly having invoices from this many milliseconds before
-/// its sale opens.
+/// Safety margin for clock differences between nodes. An event is treated as possibly having invoices from this many
+/// milliseconds before its sale opens.
 const MARGIN_MS: u64 = 60_000;
 
-/// Limits needless growth of an event's history of invoice details, such as name, venue and seller. Until the history has this many
-/// versions, every edit of those details adds one. After that, an edit adds a version only if the event may already have orders, whose
-/// invoices need the old details.
+/// Limits needless growth of an event's history of invoice details, such as name, venue and seller. Until the history
+/// has this many versions, every edit of those details adds one. After that, an edit adds a version only if the event
+/// may already have orders, whose invoices need the old details.
 const ALWAYS_KEPT: usize = 32;
 
 pub(super) fn facts(name: &str, venue: &String, details: &EventDetails) -> InvoiceFacts {
@@ -41,8 +41,8 @@ pub(super) fn facts(name: &str, venue: &String, details: &EventDetails) -> Invoi
     }
 }
 
-/// The event details printed on invoices whose [`Invoice::facts`](ledger::invoices::Invoice::facts) is `number`. `None` if the local
-/// catalogue replica does not have that version of the event yet.
+/// The event details printed on invoices whose [`Invoice::facts`](ledger::invoices::Invoice::facts) is `number`. `None`
+/// if the local catalogue replica does not have that version of the event yet.
 pub fn of_invoice(record: &EventRecord, number: u8) -> Option<InvoiceFacts> {
     let present = || facts(&record.name, &record.venue, &record.details);
     let since = record.details.invoiced_before.get(usize::from(number)..)?;
@@ -62,8 +62,8 @@ pub fn of_invoice(record: &EventRecord, number: u8) -> Option<InvoiceFacts> {
 /// The event details, such as name, venue and seller, that are printed on an order's first invoice.
 ///
 /// # Errors
-/// `NOT_READY` if this replica does not yet have one of the order's sections, or the version of the event details that one of the order's
-/// invoices uses.
+/// `NOT_READY` if this replica does not yet have one of the order's sections, or the version of the event details that
+/// one of the order's invoices uses.
 pub fn of_order(record: &EventRecord, order: &Order, invoice: &Invoice) -> Result<InvoiceFacts, Problem> {
     let known = record.details.invoiced_before.len();
     let (mut further, mut legs) = (invoice.further.iter(), order.held_legs().into_iter());
@@ -73,14 +73,15 @@ pub fn of_order(record: &EventRecord, order: &Order, invoice: &Invoice) -> Resul
     first.ok_or_else(not_received)
 }
 
-/// Builds the error `NOT_READY` for the case that an invoice refers to a version of the event that this node has not received yet.
+/// Builds the error `NOT_READY` for the case that an invoice refers to a version of the event that this node has not
+/// received yet.
 pub fn not_received() -> Problem {
     let detail = "this node has not received the event's latest change";
     Problem::new(Code::NOT_READY, detail).retry_after_s(1)
 }
 
-/// Keeps existing invoices unchanged when an event is edited. `after` are the event's details after the edit. If the edit alters anything
-/// that invoices print, the previous values are added to the history in `after`.
+/// Keeps existing invoices unchanged when an event is edited. `after` are the event's details after the edit. If the
+/// edit alters anything that invoices print, the previous values are added to the history in `after`.
 ///
 /// # Errors
 /// `TRANSITION_ILLEGAL` if 255 versions are stored already.
@@ -122,8 +123,8 @@ pub fn keep(
     Ok(())
 }
 
-/// Whether it is certain that an event has no orders yet. That requires that its sale has not opened, and that up-to-date replicas of all
-/// shards have no order for it, not even from the box office.
+/// Whether it is certain that an event has no orders yet. That requires that its sale has not opened, and that
+/// up-to-date replicas of all shards have no order for it, not even from the box office.
 fn is_unsold(context: &Context, record: &EventRecord) -> bool {
     let (event, rules) = (record.plan.event, &record.plan.rules);
     let is_unused = |shard| {

@@ -1,7 +1,8 @@
 //! Receipts and invoices of paid orders, and the documents that correct them.
 //!
-//! A document is written on request, and is the same every time. The log gives it its number and its amounts (`ledger/src/invoices`).
-//! All its other content is read as it was when the document was issued, never as it is now (ADR 0055).
+//! A document is written on request, and is the same every time. The log gives it its number and its amounts
+//! (`ledger/src/invoices`). All its other content is read as it was when the document was issued, never as it is now
+//! (ADR 0055).
 
 pub mod address;
 pub mod address_fields;

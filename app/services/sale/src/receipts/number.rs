@@ -1,8 +1,9 @@
-//! Format of invoice numbers, such as `7K4MQ2XA-1-123`. The three parts are the event, the order's home shard, and a sequence number.
-//! Corrections are numbered separately, as in `7K4MQ2XA-1-C12`. So are the documents of test orders: `TEST-7K4MQ2XA-1-1`.
+//! Format of invoice numbers, such as `7K4MQ2XA-1-123`. The three parts are the event, the order's home shard, and a
+//! sequence number. Corrections are numbered separately, as in `7K4MQ2XA-1-C12`. So are the documents of test orders:
+//! `TEST-7K4MQ2XA-1-1`.
 //!
-//! A cluster that was restored from a backup reuses sequence numbers that the old cluster may have issued already. To keep invoice numbers
-//! unique, it adds a part that identifies the restore: `7K4MQ2XA-1-9F3K-123`.
+//! A cluster that was restored from a backup reuses sequence numbers that the old cluster may have issued already. To
+//! keep invoice numbers unique, it adds a part that identifies the restore: `7K4MQ2XA-1-9F3K-123`.
 
 use base::halls::Places;
 use catalogue::Restore;
@@ -68,8 +69,8 @@ pub fn of_correction(places: &Places<'_>, order: &Order, issued: Issued) -> Stri
     Series::new(places.restores(), order.event, order.id.home()).correction(issued)
 }
 
-/// Lists an order's invoices, followed by its corrections. Each entry has the document's number, its issue time, and `true` for a
-/// correction. An order can have several invoices, for example after a seat upgrade.
+/// Lists an order's invoices, followed by its corrections. Each entry has the document's number, its issue time, and
+/// `true` for a correction. An order can have several invoices, for example after a seat upgrade.
 pub fn of_order(places: &Places<'_>, order: &Order) -> Vec<(String, Timestamp, bool)> {
     let Some(invoice) = order.invoice() else {
         return Vec::new();

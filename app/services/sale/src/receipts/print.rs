@@ -10,8 +10,8 @@ use ticket_files::{Receipt, Table};
 use super::content::{Content, percent};
 use crate::texts::InvoiceTexts;
 
-/// Lays out a receipt, invoice or correction for its PDF. `seller` is the name to print if the organizer has entered no seller. `buyer` is
-/// printed as the recipient if the document has no billing address.
+/// Lays out a receipt, invoice or correction for its PDF. `seller` is the name to print if the organizer has entered no
+/// seller. `buyer` is printed as the recipient if the document has no billing address.
 pub fn receipt<'a>(content: &Content, language: Language, seller: &str, buyer: &str) -> Receipt<'a> {
     let t = InvoiceTexts::of(language);
     let money = |value: Money| amount(language, value.0, &content.currency);

@@ -1,6 +1,6 @@
-//! Pro forma invoices of unpaid reservations (ADR 0113). Each invoice is stored with its order as encrypted JSON that contains all printed
-//! texts, so it never changes after it is issued. A pro forma invoice adds nothing to the journal, so no correction is needed if it is
-//! never paid.
+//! Pro forma invoices of unpaid reservations (ADR 0113). Each invoice is stored with its order as encrypted JSON that
+//! contains all printed texts, so it never changes after it is issued. A pro forma invoice adds nothing to the journal,
+//! so no correction is needed if it is never paid.
 
 use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
@@ -54,8 +54,8 @@ pub struct Draft {
     pub bank_details: String,
 }
 
-/// Issues a pro forma invoice for an order that awaits a bank transfer and has a billing address. Does nothing if the order's latest pro
-/// forma invoice is still correct.
+/// Issues a pro forma invoice for an order that awaits a bank transfer and has a billing address. Does nothing if the
+/// order's latest pro forma invoice is still correct.
 pub(crate) async fn issue_for_transfer(context: &Context, record: &EventRecord, order: &Order) -> Result<(), Problem> {
     if !order.awaits_bank_transfer() {
         return Ok(());
@@ -105,8 +105,8 @@ pub fn number(order: &Order, id: u128) -> String {
 }
 
 impl Draft {
-    /// Builds the command that stores this pro forma invoice. `earlier` are the order's existing pro forma invoices; the new invoice
-    /// replaces the latest of them.
+    /// Builds the command that stores this pro forma invoice. `earlier` are the order's existing pro forma invoices;
+    /// the new invoice replaces the latest of them.
     ///
     /// # Errors
     /// `NOTES_MAX` if the order already has the maximum number of pro forma invoices.
@@ -178,8 +178,8 @@ impl Draft {
         document
     }
 
-    /// Writes a pro forma invoice as an e-invoice in XML. `None` if the event has no tax details, or if the invoice's bank details do not
-    /// contain the IBAN of the organizer's account.
+    /// Writes a pro forma invoice as an e-invoice in XML. `None` if the event has no tax details, or if the invoice's
+    /// bank details do not contain the IBAN of the organizer's account.
     fn xml(
         &self,
         context: &Context,

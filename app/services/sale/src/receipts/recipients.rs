@@ -14,16 +14,16 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Recipient {
     pub address: Address,
-    /// Whether the PDF invoices for this billing address state unit prices without tax. It is `false` for an address that was saved below
-    /// cluster version 5, so that invoices which were already issued do not change.
+    /// Whether the PDF invoices for this billing address state unit prices without tax. It is `false` for an address
+    /// that was saved below cluster version 5, so that invoices which were already issued do not change.
     pub has_net_prices: bool,
     /// The buyer's contact details as the invoices print them. They are stored when an invoice is first downloaded.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub contact: Option<Contact>,
 }
 
-/// The part of the buyer's profile that is printed on a company's invoices. Like the billing address, it is kept even if the buyer's
-/// personal data is erased.
+/// The part of the buyer's profile that is printed on a company's invoices. Like the billing address, it is kept even
+/// if the buyer's personal data is erased.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Contact {
     /// The buyer's email address; empty if there was none.
@@ -32,8 +32,8 @@ pub struct Contact {
     pub language: Language,
 }
 
-/// An order's billing recipients, indexed by [`Reissue::recipient`](ledger::invoices::Reissue::recipient). An entry is `None` if its
-/// address is no longer stored.
+/// An order's billing recipients, indexed by [`Reissue::recipient`](ledger::invoices::Reissue::recipient). An entry is
+/// `None` if its address is no longer stored.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub struct Recipients(Vec<Option<Recipient>>);
 
@@ -53,16 +53,16 @@ impl Recipients {
         self.0.get(usize::from(number))?.as_ref()
     }
 
-    /// Iterates over an order's invoice recipients for which the buyer's contact details are not stored yet. Each recipient is returned
-    /// with its index in the order's list of recipients. Indexes above `last` are skipped.
+    /// Iterates over an order's invoice recipients for which the buyer's contact details are not stored yet. Each
+    /// recipient is returned with its index in the order's list of recipients. Indexes above `last` are skipped.
     pub fn without_contact(&mut self, last: u8) -> impl Iterator<Item = (u8, &mut Recipient)> {
         let all = (0..=last).zip(&mut self.0);
         let stored = all.filter_map(|(number, it)| Some((number, it.as_mut()?)));
         stored.filter(|(_, it)| it.contact.is_none())
     }
 
-    /// Stores `recipient` as the order's billing recipient with the index `number`, and removes all recipients with higher indexes. The
-    /// removed recipients have never appeared on an invoice.
+    /// Stores `recipient` as the order's billing recipient with the index `number`, and removes all recipients with
+    /// higher indexes. The removed recipients have never appeared on an invoice.
     pub fn set_last(&mut self, number: u8, recipient: Recipient) {
         self.0.resize(usize::from(number), None);
         self.0.push(Some(recipient));

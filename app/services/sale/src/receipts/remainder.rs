@@ -1,8 +1,8 @@
 //! The part of an invoice that has not been refunded yet, by tax rate.
 //!
-//! The ledger decides the amount of each correction (a document that records a refund). This module divides that amount among invoice lines
-//! and tax rates, and never deducts more at a tax rate than remains at that rate. So after a full refund, the corrections together reverse
-//! exactly the invoice's tax.
+//! The ledger decides the amount of each correction (a document that records a refund). This module divides that amount
+//! among invoice lines and tax rates, and never deducts more at a tax rate than remains at that rate. So after a full
+//! refund, the corrections together reverse exactly the invoice's tax.
 
 use catalogue::TaxRate;
 use ledger::Money;
@@ -20,9 +20,9 @@ pub struct Ticket {
 }
 
 impl Ticket {
-    /// The amounts to refund for a ticket and for its fee, if the organizer keeps a share of the total price. The kept share is deducted
-    /// from the ticket before the fee. For example, a ticket costs €48 plus a fee of €2, and the organizer keeps 10 %, which is €5. Then
-    /// €43 and €2 are refunded. Amounts of 0 are left out.
+    /// The amounts to refund for a ticket and for its fee, if the organizer keeps a share of the total price. The kept
+    /// share is deducted from the ticket before the fee. For example, a ticket costs €48 plus a fee of €2, and the
+    /// organizer keeps 10 %, which is €5. Then €43 and €2 are refunded. Amounts of 0 are left out.
     fn refundable(&self, kept_share: u16) -> Vec<Sold> {
         let mut to_keep = kept_part(total(&self.sold), kept_share);
         let mut parts = self.sold.clone();
@@ -39,8 +39,8 @@ impl Ticket {
 pub struct Remainder {
     /// The invoice's tickets that no correction has returned.
     tickets: Vec<Ticket>,
-    /// The invoice's unrefunded amount at each tax rate. Each entry has the description that a correction prints for a partial refund, so
-    /// it can be used directly as a line of a correction.
+    /// The invoice's unrefunded amount at each tax rate. Each entry has the description that a correction prints for a
+    /// partial refund, so it can be used directly as a line of a correction.
     by_rate: Vec<Sold>,
     /// The lines of all corrections that are not reversed, oldest first.
     taken: Vec<Vec<Sold>>,
@@ -67,11 +67,12 @@ impl Remainder {
         }
     }
 
-    /// Computes the lines of a correction that refunds `amount`, and deducts them from the invoice's unrefunded amounts.
+    /// Computes the lines of a correction that refunds `amount`, and deducts them from the invoice's unrefunded
+    /// amounts.
     ///
-    /// The amount is assigned to the returned tickets first. The rest is divided among the tax rates in proportion to their unrefunded
-    /// amounts. For example, an invoice has €60 at 7 % and €40 at 19 %. A refund of €10 without returned tickets is split into €6 at 7 %
-    /// and €4 at 19 %.
+    /// The amount is assigned to the returned tickets first. The rest is divided among the tax rates in proportion to
+    /// their unrefunded amounts. For example, an invoice has €60 at 7 % and €40 at 19 %. A refund of €10 without
+    /// returned tickets is split into €6 at 7 % and €4 at 19 %.
     pub fn take_back(&mut self, correction: &Correction, amount: Money) -> Amounts {
         let is_returned = |ticket: &Ticket| correction.seats.contains(ticket.place);
         let returned = self.tickets.iter().filter(|ticket| is_returned(ticket));
@@ -115,8 +116,8 @@ impl Remainder {
         amounts
     }
 
-    /// Deducts up to `amount` from the part of the invoice that is not yet refunded at one tax rate. Returns the deducted amount: €20 if
-    /// `amount` is €30 and only €20 are left.
+    /// Deducts up to `amount` from the part of the invoice that is not yet refunded at one tax rate. Returns the
+    /// deducted amount: €20 if `amount` is €30 and only €20 are left.
     fn deduct(&mut self, rate: Option<&TaxRate>, amount: Money) -> Money {
         let mut rates = self.by_rate.iter_mut();
         let left = rates.find(|left| left.rate.as_ref() == rate);
@@ -127,9 +128,9 @@ impl Remainder {
         })
     }
 
-    /// Builds the invoice lines for everything that has not been refunded. Tickets that the buyer still has are listed at their price, less
-    /// any partial refunds. Money that the organizer has kept from returned tickets gets a separate line. For example, if one of two €50
-    /// tickets was returned for €45, the lines are €50 and €5.
+    /// Builds the invoice lines for everything that has not been refunded. Tickets that the buyer still has are listed
+    /// at their price, less any partial refunds. Money that the organizer has kept from returned tickets gets a
+    /// separate line. For example, if one of two €50 tickets was returned for €45, the lines are €50 and €5.
     pub fn amounts(&self) -> Amounts {
         let tickets = self.tickets.iter();
         let mut lines: Vec<Sold> = tickets.flat_map(|ticket| ticket.sold.clone()).collect();
@@ -154,8 +155,8 @@ fn total(parts: &[Sold]) -> Money {
     parts.iter().map(|part| part.paid).sum()
 }
 
-/// Scales parts down in proportion if their sum exceeds `sum_max`: 60 and 40 with a maximum of 50 become 30 and 20. Running sums are
-/// rounded, so the sum is exact and no part grows.
+/// Scales parts down in proportion if their sum exceeds `sum_max`: 60 and 40 with a maximum of 50 become 30 and 20.
+/// Running sums are rounded, so the sum is exact and no part grows.
 fn reduce(parts: Vec<&mut Sold>, sum_max: Money) {
     let whole: u128 = parts.iter().map(|part| u128::from(part.paid.0)).sum();
     if whole <= u128::from(sum_max.0) {

@@ -1,12 +1,13 @@
-//! Chronological sequence of the billing documents that follow an order's first invoice. A new document is always appended, so the index of
-//! a document never changes.
+//! Chronological sequence of the billing documents that follow an order's first invoice. A new document is always
+//! appended, so the index of a document never changes.
 
 use ledger::invoices::{Correction, FurtherInvoice, Invoice, Reissue};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
     Correction(Correction),
-    /// An additional invoice of the order, such as one for a seat upgrade. The value is its index in [`Invoice::seats`].
+    /// An additional invoice of the order, such as one for a seat upgrade. The value is its index in
+    /// [`Invoice::seats`].
     Further(usize),
     /// A change of the billing address, which issues two documents: a cancellation and a replacement.
     Reissue(Reissue),

@@ -1,5 +1,5 @@
-//! Documents about an unpaid order, such as pro forma invoices, in the layout of a receipt. They show no tax, because stating tax on a
-//! document can make the issuer liable for that tax.
+//! Documents about an unpaid order, such as pro forma invoices, in the layout of a receipt. They show no tax, because
+//! stating tax on a document can make the issuer liable for that tax.
 
 use api_types::orders::currency;
 use api_types::problem::{Code, Problem};
@@ -20,8 +20,8 @@ use crate::orders::{is_waived, type_label, type_name};
 use crate::texts::InvoiceTexts;
 use crate::tickets::words::{Words, order_name};
 
-/// The printable texts of a document about an unpaid order, laid out like a [`Receipt`]. Pro forma invoices are stored in this form, so the
-/// fields must not be renamed.
+/// The printable texts of a document about an unpaid order, laid out like a [`Receipt`]. Pro forma invoices are stored
+/// in this form, so the fields must not be renamed.
 #[derive(Serialize, Deserialize)]
 pub struct Document {
     language: String,
@@ -111,8 +111,8 @@ impl Document {
     }
 }
 
-/// All items of an order for an email, each with its amount. A name is as in `26 × Reduced, Stalls`. Donations are last, and have no
-/// quantity, which would only count the steps of their amount.
+/// All items of an order for an email, each with its amount. A name is as in `26 × Reduced, Stalls`. Donations are
+/// last, and have no quantity, which would only count the steps of their amount.
 pub(crate) fn lines(words: &Words<'_>) -> Vec<(String, Money)> {
     let t = InvoiceTexts::of(words.profile.language);
     let legs = words.order.held_legs().into_iter();

@@ -1,4 +1,5 @@
-//! VAT ids. They are stored and printed as they are written, because some countries prescribe spaces: `CHE-123.456.788 MWST`.
+//! VAT ids. They are stored and printed as they are written, because some countries prescribe spaces:
+//! `CHE-123.456.788 MWST`.
 
 use api_types::problem::Problem;
 
@@ -12,8 +13,9 @@ pub fn compact(id: &str) -> String {
     id.to_ascii_uppercase()
 }
 
-/// Validates a VAT id, and returns the form to store; an empty string if no id is given. The id is stored as typed, except that repeated
-/// spaces are collapsed and the country prefix is normalized. If the prefix was not typed in capitals, the whole id is capitalized.
+/// Validates a VAT id, and returns the form to store; an empty string if no id is given. The id is stored as typed,
+/// except that repeated spaces are collapsed and the country prefix is normalized. If the prefix was not typed in
+/// capitals, the whole id is capitalized.
 ///
 /// # Errors
 /// The id lacks a country code, or has an invalid length or character.

@@ -1,4 +1,5 @@
-//! E-invoices: EN 16931 in the syntax of UN/CEFACT (Cross Industry Invoice), with the elements in the order of its schema.
+//! E-invoices: EN 16931 in the syntax of UN/CEFACT (Cross Industry Invoice), with the elements in the order of its
+//! schema.
 
 use api_types::bank_account::BankAccount;
 use api_types::receipts::Address;
@@ -17,14 +18,14 @@ const PRO_FORMA: &str = "325";
 
 const PROFILE: &str = "urn:cen.eu:en16931:2017";
 
-/// The identifier of XRechnung, the variant of the e-invoice standard that German authorities accept. XRechnung requires postcodes, the
-/// buyer's reference, and a contact person.
+/// The identifier of XRechnung, the variant of the e-invoice standard that German authorities accept. XRechnung
+/// requires postcodes, the buyer's reference, and a contact person.
 const XRECHNUNG: &str = "urn:cen.eu:en16931:2017#compliant#urn:xeinkauf.de:kosit:xrechnung_3.0";
 
 const BILLING: &str = "urn:fdc:peppol.eu:2017:poacc:billing:01:1.0";
 
-/// The e-invoice's code for payment through an online payment service, from the code list UNTDID 4461. Payments at the box office use that
-/// list's code 1, which means "unspecified".
+/// The e-invoice's code for payment through an online payment service, from the code list UNTDID 4461. Payments at the
+/// box office use that list's code 1, which means "unspecified".
 const PAID_ONLINE: &str = "68";
 
 const PAID_AT_OFFICE: &str = "1";
@@ -42,13 +43,13 @@ struct Writer {
     /// The number of decimals with which amounts are written.
     decimals: u32,
     time_zone: String,
-    /// Whether invalid country codes are corrected in the e-invoice, such as `UK` to `GB`. It is `false` for documents from before cluster
-    /// version 5, because an issued document must not change.
+    /// Whether invalid country codes are corrected in the e-invoice, such as `UK` to `GB`. It is `false` for documents
+    /// from before cluster version 5, because an issued document must not change.
     corrects_codes: bool,
 }
 
-/// Writes a document as an e-invoice; `None` unless it [is structured](Content::is_structured). `email` is the buyer's email address,
-/// and can be empty.
+/// Writes a document as an e-invoice; `None` unless it [is structured](Content::is_structured). `email` is the buyer's
+/// email address, and can be empty.
 pub fn xml(content: &Content, email: &str) -> Option<String> {
     let tax = content.facts.tax.as_ref()?;
     let address = content.address.as_ref().filter(|_| content.is_structured())?;
@@ -157,8 +158,8 @@ fn percent(rate: &TaxRate) -> String {
     format!("{}.{:02}", rate.basis_points / 100, rate.basis_points % 100)
 }
 
-/// Merges an invoice's tax totals that have the same percentage, and joins their reasons for tax exemption. The e-invoice standard EN 16931
-/// allows only one tax total for all exempt items.
+/// Merges an invoice's tax totals that have the same percentage, and joins their reasons for tax exemption. The
+/// e-invoice standard EN 16931 allows only one tax total for all exempt items.
 fn breakdowns(rates: &[RateSum]) -> Vec<RateSum> {
     let mut all: Vec<RateSum> = Vec::new();
     for sum in rates {
@@ -319,9 +320,9 @@ impl Writer {
         });
     }
 
-    /// Returns a stored country code in the form in which the e-invoice states it. Older releases accepted any two letters, so an invalid
-    /// code such as `UK` can be stored. Such a code is fixed with the function `correct`. Documents from before cluster version 5 keep the
-    /// stored code.
+    /// Returns a stored country code in the form in which the e-invoice states it. Older releases accepted any two
+    /// letters, so an invalid code such as `UK` can be stored. Such a code is fixed with the function `correct`.
+    /// Documents from before cluster version 5 keep the stored code.
     fn code<'a>(&self, stored: &'a str, correct: fn(&str) -> Option<&str>) -> &'a str {
         if self.corrects_codes {
             countries::in_xml(correct(stored).unwrap_or(stored))

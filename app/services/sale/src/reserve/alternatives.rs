@@ -1,5 +1,5 @@
-//! Suggestion of alternatives when a requested seat is taken: the nearest available seats according to the local replica. The suggested
-//! seats are not held, so another buyer may take them first.
+//! Suggestion of alternatives when a requested seat is taken: the nearest available seats according to the local
+//! replica. The suggested seats are not held, so another buyer may take them first.
 
 use base::SaleContext;
 use base::halls::seat_ids::seat_id;
@@ -52,8 +52,8 @@ pub(crate) fn free_seats_near(
     ids.flatten().collect()
 }
 
-/// Finds available seats near `seat` to offer as alternatives, starting in the same row and moving outwards. Seats that the buyer has
-/// already requested (`is_wanted`) are left out.
+/// Finds available seats near `seat` to offer as alternatives, starting in the same row and moving outwards. Seats that
+/// the buyer has already requested (`is_wanted`) are left out.
 fn search(section: &Section, seat: SeatNo, is_wanted: &dyn Fn(SeatNo) -> bool) -> Vec<SeatNo> {
     let Shape::Seated { rows, seats_per_row } = section.shape() else {
         return Vec::new();
@@ -81,8 +81,8 @@ fn search(section: &Section, seat: SeatNo, is_wanted: &dyn Fn(SeatNo) -> bool) -
     found
 }
 
-/// Yields the row or seat numbers at the distance `away` on both sides of `from`, or only `from` if `away` is 0. A negative result becomes
-/// 0, which matches no row or seat.
+/// Yields the row or seat numbers at the distance `away` on both sides of `from`, or only `from` if `away` is 0. A
+/// negative result becomes 0, which matches no row or seat.
 fn both_sides(from: u16, away: u16) -> impl Iterator<Item = u16> {
     let before = from.saturating_sub(away);
     let after = (away > 0).then(|| from.saturating_add(away));

@@ -1,4 +1,5 @@
-//! Execution of a request to hold seats. The possible choices of seats are tried one after the other, until one of them can be held.
+//! Execution of a request to hold seats. The possible choices of seats are tried one after the other, until one of them
+//! can be held.
 
 use api_types::problem::Problem;
 use base::SaleContext;
@@ -36,7 +37,8 @@ pub struct Opened {
 /// A failed hold request. No seat is held, unless `problem` is `OUTCOME_UNKNOWN`.
 pub struct Refused {
     pub problem: Problem,
-    /// The reason why the ledger has rejected the hold request. `None` if the request failed without being rejected by the ledger.
+    /// The reason why the ledger has rejected the hold request. `None` if the request failed without being rejected by
+    /// the ledger.
     pub why: Option<Rejection>,
 }
 
@@ -83,9 +85,10 @@ impl Attempts<'_> {
     }
 }
 
-/// Finds the order that an earlier try of the same hold request has opened. That try may have chosen different sections, because different
-/// seats were available then. So the function proposes the order again with each possible choice of sections. The home shard accepts only
-/// the proposal that matches the existing order, so no second order is opened.
+/// Finds the order that an earlier try of the same hold request has opened. That try may have chosen different
+/// sections, because different seats were available then. So the function proposes the order again with each possible
+/// choice of sections. The home shard accepts only the proposal that matches the existing order, so no second order is
+/// opened.
 async fn open_again(
     context: &SaleContext,
     order: &NewOrder<'_>,
@@ -102,7 +105,8 @@ async fn open_again(
     Err(Failure::Refused(Rejection::OrderExistsWithDifferentContent))
 }
 
-/// Whether a rejection means only that this shard could not supply the seats, so that the request may still succeed in another shard.
+/// Whether a rejection means only that this shard could not supply the seats, so that the request may still succeed in
+/// another shard.
 fn is_shard_full(why: Rejection) -> bool {
     matches!(
         why,

@@ -1,7 +1,7 @@
 //! Transfer of names, answers and the billing address from a buyer's earlier attempt to a new order.
 //!
-//! The people's store keeps them by buyer and order after the order has ended, so a caller reaches only their own, and none after an
-//! erasure. The ledger forgets the tickets of an ended order, so the request lists them.
+//! The people's store keeps them by buyer and order after the order has ended, so a caller reaches only their own, and
+//! none after an erasure. The ledger forgets the tickets of an ended order, so the request lists them.
 
 use api_types::problem::{Code, Problem};
 use api_types::reserve::{CopiedEntries, EarlierOrder, TicketTypeWant};

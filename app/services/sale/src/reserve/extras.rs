@@ -1,7 +1,8 @@
 //! Quantity limits for extras, such as parking, in online orders.
 //!
-//! An order that contains only extras needs no queue pass and does not count towards the event's purchase limits. To keep one buyer from
-//! holding all extras, each extra's limit per order is then applied to the sum of the buyer's unpaid orders.
+//! An order that contains only extras needs no queue pass and does not count towards the event's purchase limits. To
+//! keep one buyer from holding all extras, each extra's limit per order is then applied to the sum of the buyer's
+//! unpaid orders.
 
 use api_types::problem::{Code, Problem};
 use api_types::reserve::ReserveRequest;
@@ -32,8 +33,8 @@ pub(super) fn are_alone(record: &EventRecord, request: &ReserveRequest) -> bool 
         && wants.iter().all(|it| is_extra(&it.section))
 }
 
-/// Finds the first extra in `wanted` that exceeds its limit per order, and returns the extra and its limit. The units in `held`, which the
-/// buyer already holds, count towards the limit. Returns `None` if no limit is exceeded.
+/// Finds the first extra in `wanted` that exceeds its limit per order, and returns the extra and its limit. The units
+/// in `held`, which the buyer already holds, count towards the limit. Returns `None` if no limit is exceeded.
 fn above_max<'a>(
     record: &'a EventRecord,
     wanted: &[SectionNo],
@@ -60,9 +61,9 @@ pub(super) fn check_max(record: &EventRecord, request: &ReserveRequest) -> Resul
     })
 }
 
-/// Checks a hold request that contains only extras ([`are_alone`]). If an extra requires an admission ticket, the buyer must have one. The
-/// requested extras and those in the buyer's unpaid orders must together stay within each extra's limit. The order `ignored` is not
-/// counted; it is the order that this request replaces or has just opened.
+/// Checks a hold request that contains only extras ([`are_alone`]). If an extra requires an admission ticket, the buyer
+/// must have one. The requested extras and those in the buyer's unpaid orders must together stay within each extra's
+/// limit. The order `ignored` is not counted; it is the order that this request replaces or has just opened.
 pub(super) async fn check_alone(
     context: &Context,
     record: &EventRecord,
@@ -73,7 +74,8 @@ pub(super) async fn check_alone(
     check_wanted(context, record, &requested(record, request), buyer, ignored).await
 }
 
-/// As [`check_alone`], for a buyer who takes over `order` under the id `new_order`. An order with an admission ticket always passes.
+/// As [`check_alone`], for a buyer who takes over `order` under the id `new_order`. An order with an admission ticket
+/// always passes.
 pub(super) async fn check_taken_over(
     context: &Context,
     record: &EventRecord,

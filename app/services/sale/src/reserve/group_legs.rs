@@ -1,4 +1,5 @@
-//! Splitting of a box office order into legs. A group booking can have more seats in one section than a single leg can hold.
+//! Splitting of a box office order into legs. A group booking can have more seats in one section than a single leg can
+//! hold.
 
 use api_types::problem::Problem;
 use catalogue::EventRecord;
@@ -9,8 +10,8 @@ use ledger::{SeatNo, SectionNo};
 
 use super::plan::{refuse_imported, within_legs_max};
 
-/// Splits a list of seats into legs, the parts of an order that each lie in one section, and keeps their sequence. The seats of a section
-/// must be adjacent in the list; a standing place has no seat number.
+/// Splits a list of seats into legs, the parts of an order that each lie in one section, and keeps their sequence. The
+/// seats of a section must be adjacent in the list; a standing place has no seat number.
 pub fn group_legs(record: &EventRecord, seats: &[(SectionNo, Option<SeatNo>)]) -> Result<Vec<LegWant>, Problem> {
     let mut legs = Vec::new();
     for seats in seats.chunk_by(|one, next| one.0 == next.0) {

@@ -47,11 +47,11 @@ pub use others::{Search, best_wants};
 pub use plan::named_seat;
 pub use refusal::problem_of;
 
-/// The value from which the order ids of a hold request are derived: the buyer's `Idempotency-Key`, or random bytes if the request has no
-/// key.
+/// The value from which the order ids of a hold request are derived: the buyer's `Idempotency-Key`, or random bytes if
+/// the request has no key.
 pub(crate) struct Seed {
-    /// The buyer's home shard, which is encoded in the order ids. If the buyer has no home shard yet, a placeholder is used: the registrar,
-    /// which is the shard that will record the buyer's home.
+    /// The buyer's home shard, which is encoded in the order ids. If the buyer has no home shard yet, a placeholder is
+    /// used: the registrar, which is the shard that will record the buyer's home.
     home: ShardId,
     bytes: [u8; 32],
     /// Whether `bytes`, the seed for generating order ids, was derived from the request's `Idempotency-Key` header.
@@ -85,8 +85,9 @@ impl Seed {
         }
     }
 
-    /// Makes `wanted` the buyer's home shard, unless the buyer already has a home shard. Returns `true` if the resulting home differs from
-    /// the shard that this `Seed` had assumed. In that case, the order ids derived from the `Seed` change too.
+    /// Makes `wanted` the buyer's home shard, unless the buyer already has a home shard. Returns `true` if the
+    /// resulting home differs from the shard that this `Seed` had assumed. In that case, the order ids derived from the
+    /// `Seed` change too.
     async fn claim_home(
         &mut self,
         context: &SaleContext,
@@ -99,8 +100,8 @@ impl Seed {
         Ok(std::mem::replace(&mut self.home, home) != home)
     }
 
-    /// The id of the order that the attempt `number` of a hold request opens. Each attempt gets a different id, and a repeated request with
-    /// the same `Idempotency-Key` gets the same ids.
+    /// The id of the order that the attempt `number` of a hold request opens. Each attempt gets a different id, and a
+    /// repeated request with the same `Idempotency-Key` gets the same ids.
     fn order_id(&self, number: usize) -> OrderId {
         let mut bytes = self.bytes;
         if number > 0 {
@@ -112,7 +113,8 @@ impl Seed {
         OrderId::new(self.home, text::id_of(bytes))
     }
 
-    /// Finds the order that an earlier request with the same `Idempotency-Key` has opened; `None` if there is no key or no such order.
+    /// Finds the order that an earlier request with the same `Idempotency-Key` has opened; `None` if there is no key or
+    /// no such order.
     pub async fn find_order(&self, context: &SaleContext) -> Result<Option<Order>, Problem> {
         if !self.keyed {
             return Ok(None);

@@ -34,7 +34,8 @@ pub struct OfficeWish {
     pub seat_ids: Vec<String>,
     pub general_admission: Vec<StandingWant>,
     pub best_available: Option<BestAvailable>,
-    /// Id of an unpaid box office order that this one replaces. If the request names no seats, it takes over that order's seats.
+    /// Id of an unpaid box office order that this one replaces. If the request names no seats, it takes over that
+    /// order's seats.
     pub replaces: Option<String>,
     pub office: OfficeOrder,
 }
@@ -137,8 +138,8 @@ pub async fn reserve_at_office(context: &Context, record: &EventRecord, wish: Of
     Ok(order)
 }
 
-/// Looks up the unpaid box office reservation that a new reservation replaces. The clerk needs only the right to cancel the old
-/// reservation, because the new reservation takes over nothing but its seats.
+/// Looks up the unpaid box office reservation that a new reservation replaces. The clerk needs only the right to cancel
+/// the old reservation, because the new reservation takes over nothing but its seats.
 async fn replaced(context: &Context, record: &EventRecord, id: &str) -> Result<Box<Order>, Problem> {
     let (found, _) = with_event(context, id, true).await?;
     if found.event() != record.plan.event {
@@ -157,9 +158,9 @@ async fn replaced(context: &Context, record: &EventRecord, id: &str) -> Result<B
     }
 }
 
-/// The promo code that a new box office order inherits from the order `earlier`, which it replaces. The code is inherited if both orders
-/// have the same buyer. An anonymous customer gets a new buyer id for each order, so the ids cannot be compared; the code is therefore
-/// always inherited if `earlier` has no customer details.
+/// The promo code that a new box office order inherits from the order `earlier`, which it replaces. The code is
+/// inherited if both orders have the same buyer. An anonymous customer gets a new buyer id for each order, so the ids
+/// cannot be compared; the code is therefore always inherited if `earlier` has no customer details.
 fn kept_code(context: &Context, earlier: &Order, buyer: BuyerId) -> Option<VoucherCode> {
     let code = earlier.voucher()?.code;
     let is_anonymous = read_people(&*context.backend, |people, _| {
@@ -168,13 +169,14 @@ fn kept_code(context: &Context, earlier: &Order, buyer: BuyerId) -> Option<Vouch
     (earlier.buyer == buyer || is_anonymous).then_some(code)
 }
 
-/// Whether one log entry can both open the new order and end the order `earlier`. Both orders must have the same home shard.
+/// Whether one log entry can both open the new order and end the order `earlier`. Both orders must have the same home
+/// shard.
 fn is_one_command(attempts: &Attempts<'_>, earlier: &Order) -> bool {
     attempts.seed.home == earlier.id.home()
 }
 
-/// Cancels the order `earlier` and waits until its seats are available, so that the order that replaces it can hold them. Another buyer can
-/// take the seats before the new order does.
+/// Cancels the order `earlier` and waits until its seats are available, so that the order that replaces it can hold
+/// them. Another buyer can take the seats before the new order does.
 async fn release_first(attempts: &Attempts<'_>, earlier: &Order) -> Result<(), Problem> {
     if attempts.record.plan.rules.release_window_ms > 0 {
         let detail = "in this sale, released seats are available to others first";
@@ -185,8 +187,8 @@ async fn release_first(attempts: &Attempts<'_>, earlier: &Order) -> Result<(), P
     Ok(())
 }
 
-/// Returns the event's record without the rule that reserves sections for the waiting list. The box office uses this record, because it may
-/// also sell the seats of those sections.
+/// Returns the event's record without the rule that reserves sections for the waiting list. The box office uses this
+/// record, because it may also sell the seats of those sections.
 fn with_standby_seats(record: &EventRecord) -> Cow<'_, EventRecord> {
     if record.plan.rules.standby_sections.is_empty() {
         return Cow::Borrowed(record);

@@ -1,6 +1,7 @@
 //! The workflow in which a buyer holds seats online.
 //!
-//! The futures of rarely used steps are boxed. Otherwise they would enlarge the future that every request allocates and copies.
+//! The futures of rarely used steps are boxed. Otherwise they would enlarge the future that every request allocates and
+//! copies.
 
 use std::time::Duration;
 
@@ -54,8 +55,8 @@ pub async fn reserve(
     hold_seats(context, caller, buyer, key, request).await
 }
 
-/// Holds seats instead of the order `earlier`, and gives its names and answers to the new order. The hold succeeds even if that fails,
-/// because the buyer can answer again.
+/// Holds seats instead of the order `earlier`, and gives its names and answers to the new order. The hold succeeds even
+/// if that fails, because the buyer can answer again.
 async fn reserve_instead(
     sale: &SaleContext,
     caller: &Caller,
@@ -93,8 +94,8 @@ pub(super) fn requested_event(request: &ReserveRequest) -> Result<EventId, Probl
         .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id"))
 }
 
-/// Holds the seats that a request asks for. The request's field `ticket_types` is ignored, because ticket types are set by a separate
-/// command after the hold.
+/// Holds the seats that a request asks for. The request's field `ticket_types` is ignored, because ticket types are set
+/// by a separate command after the hold.
 pub(super) async fn hold_seats(
     context: &SaleContext,
     caller: &Caller,
@@ -180,9 +181,9 @@ pub(super) async fn hold_seats(
     Ok(answer_at_section_prices(&places, opened.id, &opened.held))
 }
 
-/// Whether the command for a hold request depends on state that can change, such as the available seats or the buyer's existing order. If
-/// so, a retry of the request could produce a different command. The retry therefore has to check first whether the original request has
-/// already opened an order.
+/// Whether the command for a hold request depends on state that can change, such as the available seats or the buyer's
+/// existing order. If so, a retry of the request could produce a different command. The retry therefore has to check
+/// first whether the original request has already opened an order.
 fn depends_on_state(record: &EventRecord, request: &ReserveRequest) -> bool {
     request.has_exceptions()
         || request.replaces.is_some()
@@ -195,8 +196,8 @@ fn depends_on_state(record: &EventRecord, request: &ReserveRequest) -> bool {
             }
 }
 
-/// The value from which a buyer's home shard is chosen. It depends only on the buyer, so that all of the buyer's orders have the same home
-/// shard, which can then enforce the buyer's purchase limit.
+/// The value from which a buyer's home shard is chosen. It depends only on the buyer, so that all of the buyer's orders
+/// have the same home shard, which can then enforce the buyer's purchase limit.
 fn home_owner(mut buyer: BuyerId, key: Option<&str>) -> Claimant {
     planted!(HomeByRequest => buyer.0 ^= key.iter().flat_map(|key| key.bytes()).map(u128::from).sum::<u128>());
     Claimant::Person(buyer)
@@ -215,7 +216,8 @@ struct HoldRequest<'a> {
 }
 
 impl HoldRequest<'_> {
-    /// Finds the open order that an earlier hold request with the same `Idempotency-Key` has created; `None` if there is no such order.
+    /// Finds the open order that an earlier hold request with the same `Idempotency-Key` has created; `None` if there
+    /// is no such order.
     async fn find_repeated(&self) -> Result<Option<Box<Order>>, Problem> {
         let Some(id) = self.seed.find_order(self.context).await?.map(|order| order.id) else {
             return Ok(None);
@@ -232,8 +234,9 @@ impl HoldRequest<'_> {
         Ok(Some(order))
     }
 
-    /// Checks that the requested extras are within their quantity limits. Returns `None` if they are, and the hold can proceed. If a limit
-    /// was lowered after an earlier try of the same request had opened an order, returns that order instead of an error.
+    /// Checks that the requested extras are within their quantity limits. Returns `None` if they are, and the hold can
+    /// proceed. If a limit was lowered after an earlier try of the same request had opened an order, returns that order
+    /// instead of an error.
     async fn check_extras(&self) -> Result<Option<Box<Order>>, Problem> {
         if let Err(problem) = extras::check_max(self.record, self.request) {
             return self.find_repeated().await?.map(Some).ok_or(problem);
@@ -245,8 +248,9 @@ impl HoldRequest<'_> {
         Ok(None)
     }
 
-    /// Checks the quantity limits again after an order of extras was opened, and closes the order if a limit is exceeded. Concurrent
-    /// requests can each pass the first check, [`Self::check_extras`], and still exceed a limit together.
+    /// Checks the quantity limits again after an order of extras was opened, and closes the order if a limit is
+    /// exceeded. Concurrent requests can each pass the first check, [`Self::check_extras`], and still exceed a limit
+    /// together.
     async fn confirm_extras(&self, order: OrderId) -> Result<(), Problem> {
         let context = self.context.core()?;
         match extras::check_alone(&context, self.record, self.request, self.buyer, Some(order)).await {
@@ -258,8 +262,9 @@ impl HoldRequest<'_> {
         }
     }
 
-    /// Plans the attempts to hold seats for a buyer's request: for each attempt, which seats to request from which shard. If the event
-    /// forbids orphan seats (single available seats between taken ones), the plan is also checked against that rule.
+    /// Plans the attempts to hold seats for a buyer's request: for each attempt, which seats to request from which
+    /// shard. If the event forbids orphan seats (single available seats between taken ones), the plan is also checked
+    /// against that rule.
     fn plan(&self, ceiling_percent: u8) -> Result<Plan, Problem> {
         let Self {
             context,
@@ -278,7 +283,8 @@ impl HoldRequest<'_> {
         Ok(plan)
     }
 
-    /// Checks the buyer's queue pass from the waiting room. `None` if none is needed: there is no waiting room, or a presale code applies.
+    /// Checks the buyer's queue pass from the waiting room. `None` if none is needed: there is no waiting room, or a
+    /// presale code applies.
     fn pass(&self) -> Result<Option<Admitted>, Problem> {
         if with_voucher::opens_early(self.record, self.voucher, self.context.backend.now()) {
             return Ok(None);
@@ -322,7 +328,8 @@ impl HoldRequest<'_> {
     }
 }
 
-/// Whether a held order matches this request: the order has the requested number of seats, and includes every seat that the request names.
+/// Whether a held order matches this request: the order has the requested number of seats, and includes every seat that
+/// the request names.
 fn can_result_in(request: &ReserveRequest, record: &EventRecord, order: &Order) -> bool {
     let best = request.best_available.iter().map(|best| best.count);
     let counts = best.chain(request.general_admission.iter().map(|want| want.count));
@@ -338,8 +345,8 @@ fn can_result_in(request: &ReserveRequest, record: &EventRecord, order: &Order) 
     count == usize::from(order.seat_count()) && named.all(|seat| seat.is_some_and(is_held))
 }
 
-/// The response to a hold, with the prices from the order instead of the list prices of its sections. With a promo code of 10 %, a seat of
-/// €50 is shown at €45.
+/// The response to a hold, with the prices from the order instead of the list prices of its sections. With a promo code
+/// of 10 %, a seat of €50 is shown at €45.
 pub(super) fn answer_at_order_prices(places: &Places<'_>, order: &Order) -> ReserveAnswer {
     ReserveAnswer {
         order_id: text::id(order.id.0),

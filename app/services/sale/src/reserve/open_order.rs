@@ -44,14 +44,15 @@ impl HeldOrder {
 pub enum Failure {
     /// A ledger refused the order. No seat remains held.
     Refused(Rejection),
-    /// The attempt failed without a decision of a ledger. The order may exist if the problem's code is [`Code::OUTCOME_UNKNOWN`].
+    /// The attempt failed without a decision of a ledger. The order may exist if the problem's code is
+    /// [`Code::OUTCOME_UNKNOWN`].
     Problem(Problem),
 }
 
 /// Opens an order and holds all of its seats, or none.
 ///
-/// If a shard does not answer before `deadline`, the order is normally cancelled. The exception is a request with an `Idempotency-Key`
-/// (`keyed`): its order stays open, so that a retry can find and complete it.
+/// If a shard does not answer before `deadline`, the order is normally cancelled. The exception is a request with an
+/// `Idempotency-Key` (`keyed`): its order stays open, so that a retry can find and complete it.
 pub(crate) async fn open_order(
     context: &SaleContext,
     order: &NewOrder<'_>,
@@ -86,7 +87,8 @@ pub(crate) async fn open_order(
     Box::pin(hold_legs(context, order, until, keyed, deadline)).await
 }
 
-/// Asks each shard to hold its part of the seats of an order that was just opened. If one shard refuses, the order is closed.
+/// Asks each shard to hold its part of the seats of an order that was just opened. If one shard refuses, the order is
+/// closed.
 async fn hold_legs(
     context: &SaleContext,
     order: &NewOrder<'_>,
@@ -152,8 +154,8 @@ fn close(order: OrderId, buyer: BuyerId, why: CloseReason) -> Command {
     Command::CloseOrder { order, buyer, why }
 }
 
-/// Closes an order and releases its seats, after one shard has refused its part of the order. If closing fails, the home shard closes the
-/// order later, when it receives the refusal through the outbox.
+/// Closes an order and releases its seats, after one shard has refused its part of the order. If closing fails, the
+/// home shard closes the order later, when it receives the refusal through the outbox.
 pub(super) async fn close_refused(context: &SaleContext, order: OrderId, buyer: BuyerId) {
     let command = close(order, buyer, CloseReason::Refused);
     let deadline = context.config.limits.deadline;
@@ -163,8 +165,8 @@ pub(super) async fn close_refused(context: &SaleContext, order: OrderId, buyer: 
     }
 }
 
-/// Proposes `command` to the order's home shard in a background task, so that the response to the buyer is not delayed. If too many
-/// background tasks are running, the function waits for the proposal instead.
+/// Proposes `command` to the order's home shard in a background task, so that the response to the buyer is not delayed.
+/// If too many background tasks are running, the function waits for the proposal instead.
 async fn propose_in_background(context: &SaleContext, order: OrderId, command: Command) {
     let owned = context.clone();
     let proposal = async move {

@@ -1,8 +1,8 @@
-//! The rule against orphan seats. An *orphan* is a single available seat without an available neighbour, which is hard to sell. A buyer's
-//! selection must not leave an orphan beside it.
+//! The rule against orphan seats. An *orphan* is a single available seat without an available neighbour, which is hard
+//! to sell. A buyer's selection must not leave an orphan beside it.
 //!
-//! The rule is waived if the section has no alternative for a group of that size, or if few seats are left. It also never rejects a group
-//! that contains a wheelchair space, and a wheelchair space never counts as an orphan.
+//! The rule is waived if the section has no alternative for a group of that size, or if few seats are left. It also
+//! never rejects a group that contains a wheelchair space, and a wheelchair space never counts as an orphan.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -21,8 +21,8 @@ pub enum Cell {
 /// Row and column of a cell.
 pub type At = (usize, usize);
 
-/// The reason for refusing a buyer's seat selection: it would leave a single empty seat (an orphan). Includes a similar selection that
-/// leaves no orphan.
+/// The reason for refusing a buyer's seat selection: it would leave a single empty seat (an orphan). Includes a similar
+/// selection that leaves no orphan.
 #[derive(Debug, PartialEq, Eq)]
 pub struct LeftAlone {
     /// The seat that would be left as an orphan.
@@ -37,8 +37,8 @@ const FEW: usize = 10;
 /// Weight of one row in the distance between seats: a row is about as deep as two seats are wide.
 const ROW_DEPTH: usize = 2;
 
-/// Checks whether the `chosen` seats of a section would leave a single available seat beside them. Returns that seat and an alternative
-/// selection, or `None` if the choice is allowed.
+/// Checks whether the `chosen` seats of a section would leave a single available seat beside them. Returns that seat
+/// and an alternative selection, or `None` if the choice is allowed.
 pub fn check(rows: &[Vec<Cell>], chosen: &BTreeSet<At>) -> Option<LeftAlone> {
     let cells = || rows.iter().flatten();
     let free = cells().filter(|cell| **cell == Cell::Free).count();
@@ -90,7 +90,8 @@ fn is_free(row: &[Cell], column: Option<usize>) -> bool {
     matches!(cell, Some(Cell::Free | Cell::FreeWheelchair))
 }
 
-/// The column of an available seat beside `taken` that would have no available neighbour; `None` if there is no such orphan.
+/// The column of an available seat beside `taken` that would have no available neighbour; `None` if there is no such
+/// orphan.
 fn left_alone(row: &[Cell], taken: &Range<usize>) -> Option<usize> {
     let before = taken.start.checked_sub(1);
     let beside = [
@@ -104,7 +105,8 @@ fn left_alone(row: &[Cell], taken: &Range<usize>) -> Option<usize> {
     alone.and_then(|(chair, _)| chair)
 }
 
-/// The nearest row and columns where a group of the same size fits without leaving an orphan seat; `None` if there are none.
+/// The nearest row and columns where a group of the same size fits without leaving an orphan seat; `None` if there are
+/// none.
 fn nearest(rows: &[Vec<Cell>], from: usize, group: &Range<usize>) -> Option<(usize, Range<usize>)> {
     let places = rows.iter().enumerate().flat_map(|(number, row)| {
         let starts = 0..(row.len() + 1).saturating_sub(group.len());

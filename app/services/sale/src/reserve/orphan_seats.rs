@@ -1,8 +1,8 @@
-//! Check that a hold leaves no orphan seat (a single available seat between taken ones), at events that have this option enabled.
-//! [`super::orphan_rule`] defines the rule.
+//! Check that a hold leaves no orphan seat (a single available seat between taken ones), at events that have this
+//! option enabled. [`super::orphan_rule`] defines the rule.
 //!
-//! The check is best effort, because the API server uses its local replica. Two concurrent holds can still leave an orphan seat, which does
-//! no other harm.
+//! The check is best effort, because the API server uses its local replica. Two concurrent holds can still leave an
+//! orphan seat, which does no other harm.
 
 use std::collections::BTreeSet;
 
@@ -20,8 +20,8 @@ use super::orphan_rule::{self, At, Cell};
 use super::plan::Plan;
 use super::replace;
 
-/// Refuses the seats that a buyer has chosen if they would leave a single available seat beside them. The seats of `earlier`, the order
-/// that the request replaces, count as available.
+/// Refuses the seats that a buyer has chosen if they would leave a single available seat beside them. The seats of
+/// `earlier`, the order that the request replaces, count as available.
 pub(crate) fn check(
     context: &SaleContext,
     record: &EventRecord,

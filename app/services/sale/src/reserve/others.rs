@@ -1,8 +1,8 @@
 //! Search for the best available seats, excluding seats that the buyer has already been offered and declined.
 //!
-//! The ledger's search cannot exclude seats. So this module runs the same search on a local copy of the sections, in which the declined
-//! seats are blocked. The seats found are then requested by their ids. Another buyer may take them first, so the search returns several
-//! alternatives to try in turn.
+//! The ledger's search cannot exclude seats. So this module runs the same search on a local copy of the sections, in
+//! which the declined seats are blocked. The seats found are then requested by their ids. Another buyer may take them
+//! first, so the search returns several alternatives to try in turn.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +19,8 @@ use ledger::{BuyerId, EventId, LegKey, OrderId, SeatNo, SectionKey, SectionNo, S
 
 pub(crate) const ATTEMPTS_MAX: usize = 4;
 
-/// How many sections are copied and searched at once. The best sections come first, so most searches need only one such group.
+/// How many sections are copied and searched at once. The best sections come first, so most searches need only one such
+/// group.
 const SECTIONS_AT_ONCE: usize = 16;
 
 /// The searches for `count` seats: one for each leg that they fill. Only the first is for a wheelchair space.
@@ -40,7 +41,8 @@ pub struct Search<'a> {
 }
 
 impl Search<'_> {
-    /// Finds up to [`ATTEMPTS_MAX`] alternative groups of seats, the best first. Empty if only excluded seats are available.
+    /// Finds up to [`ATTEMPTS_MAX`] alternative groups of seats, the best first. Empty if only excluded seats are
+    /// available.
     pub fn attempts(&self, context: &SaleContext, record: &EventRecord) -> Result<Vec<Vec<LegWant>>, Problem> {
         let mut found = Vec::new();
         for part in self.sections.chunk_by(|(one, _), (next, _)| one == next) {
@@ -71,7 +73,8 @@ impl Search<'_> {
         Ok(found)
     }
 
-    /// Copies a section's seat plan, and marks as blocked every seat that is not available or that the buyer has excluded.
+    /// Copies a section's seat plan, and marks as blocked every seat that is not available or that the buyer has
+    /// excluded.
     fn copy(&self, seats: &SeatTable, record: &EventRecord, section: SectionNo) -> SectionPlan {
         let plan = record.plan.section(section).expect("a section of the plan");
         let Layout::Seated(grid) = &plan.layout else {
@@ -97,8 +100,9 @@ impl Search<'_> {
         }
     }
 
-    /// Finds up to `max` groups of the best available seats, with no seat in two groups. Each group is held in a temporary seat table, so
-    /// that the next search skips it. The returned section numbers are indexes into `sections`.
+    /// Finds up to `max` groups of the best available seats, with no seat in two groups. Each group is held in a
+    /// temporary seat table, so that the next search skips it. The returned section numbers are indexes into
+    /// `sections`.
     fn search(&self, record: &EventRecord, sections: Vec<SectionPlan>, max: usize) -> Vec<Vec<(SectionNo, LegSeats)>> {
         let event = EventId(1);
         let numbers = (0..sections.len()).map(|number| SectionNo(number as u16));

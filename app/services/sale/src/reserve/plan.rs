@@ -1,9 +1,10 @@
-//! Planning of a hold: turns a request into the legs of an order. A request for the best available seats becomes several attempts, one per
-//! shard.
+//! Planning of a hold: turns a request into the legs of an order. A request for the best available seats becomes
+//! several attempts, one per shard.
 //!
-//! The shard with the best available seats, as far as this node knows, is tried first. Among equally good shards, the buyer's home shard is
-//! preferred. A retry with the same `Idempotency-Key` may therefore choose a different shard than the original request did. The retry then
-//! finds the existing order by trying all possible attempts (`super::attempts`).
+//! The shard with the best available seats, as far as this node knows, is tried first. Among equally good shards, the
+//! buyer's home shard is preferred. A retry with the same `Idempotency-Key` may therefore choose a different shard than
+//! the original request did. The retry then finds the existing order by trying all possible attempts
+//! (`super::attempts`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -30,13 +31,14 @@ use crate::events::tour::available_below;
 pub(crate) const ATTEMPTS_MAX: usize = 16;
 
 pub struct Plan {
-    /// The attempts to hold seats, in the order in which they are tried. Each attempt lists the seats to request, grouped by section.
+    /// The attempts to hold seats, in the order in which they are tried. Each attempt lists the seats to request,
+    /// grouped by section.
     pub attempts: Vec<Vec<LegWant>>,
-    /// Whether the buyer has asked for the best available seats. If so, and a shard has too few seats, the plan's next choice of sections
-    /// is tried.
+    /// Whether the buyer has asked for the best available seats. If so, and a shard has too few seats, the plan's next
+    /// choice of sections is tried.
     pub best_available: bool,
-    /// All choices of sections that an earlier request with the same idempotency key may have made. A retry uses them to find that
-    /// request's order, because the available seats may have changed since.
+    /// All choices of sections that an earlier request with the same idempotency key may have made. A retry uses them
+    /// to find that request's order, because the available seats may have changed since.
     pub possible: Vec<Vec<LegWant>>,
 }
 
@@ -122,7 +124,8 @@ pub(super) fn refuse_imported(record: &EventRecord, section: SectionNo, seat: Se
     }
 }
 
-/// Groups the requested seats into one leg for each section, and a further one whenever that is full. Seats and sections keep the sequence in which the request names them.
+/// Groups the requested seats into one leg for each section, and a further one whenever that is full. Seats and
+/// sections keep the sequence in which the request names them.
 fn named_legs(record: &EventRecord, seat_ids: &[String], standing: &[StandingWant]) -> Result<Vec<LegWant>, Problem> {
     let mut sections: Vec<(SectionNo, SeatList)> = Vec::new();
     for (number, id) in seat_ids.iter().enumerate() {
@@ -301,8 +304,8 @@ fn best_attempts(
         })
         .collect();
     ranked.sort_by_key(|(rank, _)| *rank);
-    // Shards that seem to be full are left out, but one shard is always asked. A repetition must not get seats that the first
-    // request did not ask for, so with a key all are asked.
+    // Shards that seem to be full are left out, but one shard is always asked. A repetition must not get seats that the
+    // first request did not ask for, so with a key all are asked.
     if !seed.keyed {
         let promising = ranked.partition_point(|((free, _), _)| *free != Free::None);
         ranked.truncate(promising.max(1));
@@ -320,8 +323,8 @@ fn is_for_standby(record: &EventRecord, section: SectionNo) -> bool {
     record.plan.rules.standby_sections.contains(&section)
 }
 
-/// Converts a seat id, which names a section, a row and a seat, into section and seat numbers. The result is `None` if the id is malformed,
-/// or the event has no such numbered seat.
+/// Converts a seat id, which names a section, a row and a seat, into section and seat numbers. The result is `None` if
+/// the id is malformed, or the event has no such numbered seat.
 pub fn named_seat(record: &EventRecord, id: &str) -> Option<(SectionNo, SeatNo)> {
     let (name, row, seat) = parse_seat_id(id)?;
     let section = record.section_no(name)?;
@@ -345,11 +348,11 @@ fn excepted_seats(record: &EventRecord, best: &BestAvailable) -> Result<BTreeSet
     seats.collect()
 }
 
-/// Plans a request for the best available tickets when no seated section matches it. Returns one hold attempt for each general admission
-/// section that may have enough places, the best section first.
+/// Plans a request for the best available tickets when no seated section matches it. Returns one hold attempt for each
+/// general admission section that may have enough places, the best section first.
 ///
-/// Events that earlier releases have created keep the order of attempts of those releases: sections in the buyer's home shard come last. A
-/// request that is repeated after an upgrade then makes the same attempts.
+/// Events that earlier releases have created keep the order of attempts of those releases: sections in the buyer's home
+/// shard come last. A request that is repeated after an upgrade then makes the same attempts.
 fn standing_attempts(
     context: &SaleContext,
     record: &EventRecord,
@@ -439,17 +442,18 @@ fn candidates(record: &EventRecord, best: &BestAvailable) -> Result<Vec<Candidat
 /// The quality of a shard's best available seats, according to this node's replica. A value that sorts lower is better.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Free {
-    /// The shard has suitable seats. The fields are the rank of the seats' section, and the seats' distance from the best seats of the
-    /// hall. The distance is rounded, so that shards with similar seats count as equal and share the requests.
+    /// The shard has suitable seats. The fields are the rank of the seats' section, and the seats' distance from the
+    /// best seats of the hall. The distance is rounded, so that shards with similar seats count as equal and share the
+    /// requests.
     Seats(Rank, usize),
-    /// It is unknown whether the shard has suitable seats. Either this node could not read the shard, or the search was skipped because the
-    /// shard is the only candidate.
+    /// It is unknown whether the shard has suitable seats. Either this node could not read the shard, or the search was
+    /// skipped because the shard is the only candidate.
     Unknown,
     None,
 }
 
-/// Granularity with which seats are compared by their distance from the hall's best seats. The unit is half a seat's width, and the value
-/// equals one row or two seats.
+/// Granularity with which seats are compared by their distance from the hall's best seats. The unit is half a seat's
+/// width, and the value equals one row or two seats.
 const SIMILAR_DISTANCE: usize = 4;
 
 fn best_free(

@@ -30,8 +30,8 @@ pub(crate) fn refusal(context: &SaleContext, record: &EventRecord, order: &NewOr
     with_alternatives(taken, context, record, order.legs, why)
 }
 
-/// Converts the error `NOT_ENOUGH_SEATS` into `PHASE_SHARE_SOLD`, and leaves other errors unchanged. It is used in a sale phase that may
-/// sell only a percentage of the seats.
+/// Converts the error `NOT_ENOUGH_SEATS` into `PHASE_SHARE_SOLD`, and leaves other errors unchanged. It is used in a
+/// sale phase that may sell only a percentage of the seats.
 pub(crate) fn within_share(problem: Problem) -> Problem {
     if problem.code() == Code::NOT_ENOUGH_SEATS {
         problem.restated(Code::PHASE_SHARE_SOLD, "the share of this phase has no such seats left")

@@ -1,18 +1,21 @@
-//! Replacement of a buyer's unpaid order by a new hold, so that a buyer who chooses other seats still has only one order.
+//! Replacement of a buyer's unpaid order by a new hold, so that a buyer who chooses other seats still has only one
+//! order.
 //!
-//! Normally one command opens the new order and ends the earlier order atomically (`ledger/src/orders/replace.rs`). This is impossible if
-//! the two orders have different home shards, which can happen if the earlier order came from another account.
+//! Normally one command opens the new order and ends the earlier order atomically (`ledger/src/orders/replace.rs`).
+//! This is impossible if the two orders have different home shards, which can happen if the earlier order came from
+//! another account.
 //!
-//! In that case two commands are used, and the new order is usually opened first. The earlier order is ended first if the new order needs
-//! some of its seats, if it has a promo code, or if both orders together would exceed the buyer's limit:
+//! In that case two commands are used, and the new order is usually opened first. The earlier order is ended first if
+//! the new order needs some of its seats, if it has a promo code, or if both orders together would exceed the buyer's
+//! limit:
 //!
 //! ```text
 //! other seats, within the person's limit ──► open the new order ──► end the earlier one
 //! the same seats, or over the limit      ──► are the others free? ──► end the earlier one ──► open the new one
 //!                                                        refused: hold the earlier seats again ◄─┘
 //! ```
-//! Ending the earlier order first works only if released seats become available at once. At events that put released seats back on sale
-//! after a random delay, the request is refused before anything changes.
+//! Ending the earlier order first works only if released seats become available at once. At events that put released
+//! seats back on sale after a random delay, the request is refused before anything changes.
 
 use std::time::Duration;
 
@@ -33,11 +36,12 @@ use super::{Seed, refusal};
 use crate::orders::reservation::require_replaceable;
 use crate::orders::{FoundOrder, find_own_held, unknown_order};
 
-/// The maximum time to wait, after an order was replaced by a new one, until other shards have freed the seats of the replaced order.
+/// The maximum time to wait, after an order was replaced by a new one, until other shards have freed the seats of the
+/// replaced order.
 const FREED_WITHIN: Duration = Duration::from_secs(2);
 
-/// Finds the buyer's unpaid order that a hold request replaces. `None` if that order has ended or is paid, because then it has no seats to
-/// release.
+/// Finds the buyer's unpaid order that a hold request replaces. `None` if that order has ended or is paid, because then
+/// it has no seats to release.
 ///
 /// # Errors
 /// `ORDER_IN_PAYMENT` while the order is being paid, and `ORDER_NOT_REPLACEABLE` for a group's reservation.
@@ -226,8 +230,8 @@ async fn end_after(attempts: &Attempts<'_>, earlier: &Order, opened: Opened) -> 
     Ok(opened)
 }
 
-/// Waits until other shards have learned that the replaced order has ended, for at most `FREED_WITHIN`. These are the shards that hold the
-/// order's seats or count them towards purchase limits.
+/// Waits until other shards have learned that the replaced order has ended, for at most `FREED_WITHIN`. These are the
+/// shards that hold the order's seats or count them towards purchase limits.
 pub(super) async fn wait_until_free(attempts: &Attempts<'_>, earlier: &Order) {
     let (context, home) = (attempts.context, earlier.id.home());
     let until = Instant::now() + FREED_WITHIN;
@@ -274,8 +278,9 @@ pub(super) fn same_seats(earlier: &Order) -> Plan {
     }
 }
 
-/// Tries to give a buyer their seats back after their order `earlier` was cancelled and its replacement failed. The seats are held in a new
-/// order. Returns the error `problem`, to which the new order's id is added if the hold has succeeded.
+/// Tries to give a buyer their seats back after their order `earlier` was cancelled and its replacement failed. The
+/// seats are held in a new order. Returns the error `problem`, to which the new order's id is added if the hold has
+/// succeeded.
 async fn hold_again(attempts: &Attempts<'_>, earlier: &Order, problem: Problem) -> Problem {
     let home = if attempts.buyer == earlier.buyer {
         attempts.seed.home

@@ -1,7 +1,8 @@
 //! Holds for requests that specify ticket types, such as reduced or child tickets.
 //!
-//! The ticket types are validated before the seats are held. A second command then sets the types, which keeps the command of an ordinary
-//! hold small. If the second command fails, the response is `OUTCOME_UNKNOWN`, and repeating the request sets the types.
+//! The ticket types are validated before the seats are held. A second command then sets the types, which keeps the
+//! command of an ordinary hold small. If the second command fails, the response is `OUTCOME_UNKNOWN`, and repeating the
+//! request sets the types.
 
 use api_types::problem::Problem;
 use api_types::reserve::{ReserveAnswer, ReserveRequest};
@@ -58,8 +59,9 @@ pub(super) async fn reserve(
     }
 }
 
-/// Validates the ticket types of a hold request, and returns each requested seat with its type. `before` is the order that the request
-/// replaces. If a type is no longer on sale, the request may contain at most as many tickets of that type as `before` does.
+/// Validates the ticket types of a hold request, and returns each requested seat with its type. `before` is the order
+/// that the request replaces. If a type is no longer on sale, the request may contain at most as many tickets of that
+/// type as `before` does.
 async fn check(
     context: &Context,
     record: &EventRecord,
@@ -106,8 +108,9 @@ async fn check(
     Ok(typed)
 }
 
-/// Sets the validated ticket types `typed` on a held order, and returns the order. Returns `None` if the order has ended. If the order's
-/// payment has already begun, which can happen when a request is repeated, the order is returned unchanged.
+/// Sets the validated ticket types `typed` on a held order, and returns the order. Returns `None` if the order has
+/// ended. If the order's payment has already begun, which can happen when a request is repeated, the order is returned
+/// unchanged.
 async fn set(
     context: &Context,
     id: OrderId,
@@ -137,8 +140,8 @@ async fn set(
     })
 }
 
-/// The ticket type that `typed` assigns to each ticket of an order, in the order's own sequence. `None` if the order already has these
-/// types, or if it has a seat that `typed` lacks.
+/// The ticket type that `typed` assigns to each ticket of an order, in the order's own sequence. `None` if the order
+/// already has these types, or if it has a seat that `typed` lacks.
 fn changed_types(order: &Order, mut typed: Vec<TypedSeat>) -> Option<Vec<u8>> {
     let lines = order.lines().into_iter();
     let present = Vec::from_iter(lines.map(|it| ((it.section, it.seat), it.price.ticket_type)));

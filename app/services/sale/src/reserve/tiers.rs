@@ -1,5 +1,5 @@
-//! Selection of an area's price tier: the tier in which the box office sells, and the next tier to offer a buyer when the requested tier is
-//! sold out.
+//! Selection of an area's price tier: the tier in which the box office sells, and the next tier to offer a buyer when
+//! the requested tier is sold out.
 
 use api_types::events::CountsView;
 use api_types::problem::{Code, Problem};
@@ -15,11 +15,11 @@ use super::refusal::{problem_of, within_share};
 use crate::events::areas::{places_left, tier_for};
 use crate::events::browse::{counts_by_section, ledger_counts};
 
-/// Returns the section from which the box office sells `count` tickets that were requested for `section`. Each price tier of an area is a
-/// separate section, so for an area the result is the section of the current tier.
+/// Returns the section from which the box office sells `count` tickets that were requested for `section`. Each price
+/// tier of an area is a separate section, so for an area the result is the section of the current tier.
 ///
-/// The function does not check capacities that several areas share (capacity pools). The ledger checks those, because the same command may
-/// release places in them, as in a change of seats.
+/// The function does not check capacities that several areas share (capacity pools). The ledger checks those, because
+/// the same command may release places in them, as in a change of seats.
 ///
 /// # Errors
 /// `AREA_NOT_ON_SALE` if the area is closed.
@@ -32,8 +32,9 @@ pub fn present_tier(
     tier_instead_of(context, record, section, count, &[])
 }
 
-/// Chooses an area's price tier like [`present_tier`], for an order that replaces an earlier order. `own` lists the section of each ticket
-/// in the earlier order. If the earlier order already has at least `count` tickets in the requested tier, that tier is kept.
+/// Chooses an area's price tier like [`present_tier`], for an order that replaces an earlier order. `own` lists the
+/// section of each ticket in the earlier order. If the earlier order already has at least `count` tickets in the
+/// requested tier, that tier is kept.
 pub(super) fn tier_instead_of(
     context: &SaleContext,
     record: &EventRecord,
@@ -52,16 +53,17 @@ pub(super) fn tier_instead_of(
     Ok(tier_for(area, &counts, count as u64, own, now).unwrap_or(section))
 }
 
-/// How many tickets the box office can still sell in an area. This is the number available in the area's last price tier, because that tier
-/// is limited only by the area's capacity.
+/// How many tickets the box office can still sell in an area. This is the number available in the area's last price
+/// tier, because that tier is limited only by the area's capacity.
 pub fn office_places(area: &AreaDetails, by_section: &[CountsView]) -> u64 {
     let last = area.tiers.last().filter(|_| area.audience != Audience::Closed);
     let counts = last.and_then(|tier| by_section.get(usize::from(tier.section.0)));
     counts.map_or(0, |it| it.available)
 }
 
-/// Adds two details to the error of a refused hold: the price tier that has too few tickets left, and the next tier that has enough. For
-/// example, if the tier at €40 is sold out, the buyer can be offered the tier at €50. The ticket counts are read from the local replicas.
+/// Adds two details to the error of a refused hold: the price tier that has too few tickets left, and the next tier
+/// that has enough. For example, if the tier at €40 is sold out, the buyer can be offered the tier at €50. The ticket
+/// counts are read from the local replicas.
 ///
 /// `percent` is the percentage of the seats that may be sold in the buyer's sale phase.
 pub(super) fn explain(

@@ -17,7 +17,8 @@ use super::plan::{ATTEMPTS_MAX, Plan};
 use crate::vouchers::offer::free_seats as free_kept_seats;
 use crate::vouchers::tries::CodeTries;
 
-/// The promo code for a hold: the one in the request, or else the one of the order that it replaces. `None` without either.
+/// The promo code for a hold: the one in the request, or else the one of the order that it replaces. `None` without
+/// either.
 pub(crate) fn find(
     context: &SaleContext,
     caller: &Caller,
@@ -34,16 +35,16 @@ pub(crate) fn find(
     code.ok_or_else(unknown).map(Some)
 }
 
-/// Whether the promo code `code` gives presale access now, before the general sale opens. The result is only used to skip the waiting room;
-/// the ledger still decides whether the hold is allowed.
+/// Whether the promo code `code` gives presale access now, before the general sale opens. The result is only used to
+/// skip the waiting room; the ledger still decides whether the hold is allowed.
 pub(crate) fn opens_early(record: &EventRecord, code: Option<VoucherCode>, now: Timestamp) -> bool {
     let rules = &record.plan.rules;
     let voucher = code.and_then(|code| rules.voucher(code.voucher));
     rules.sale == Sale::Scheduled && now < rules.opens_at && voucher.is_some_and(|voucher| voucher.opens_early(now))
 }
 
-/// Plans a request for the best seats among those reserved for a promo code's holders. `None` if none are left, or if the request asks
-/// for certain sections or wheelchair spaces.
+/// Plans a request for the best seats among those reserved for a promo code's holders. `None` if none are left, or if
+/// the request asks for certain sections or wheelchair spaces.
 ///
 /// Many buyers can have the same code, so each starts the search at a different seat.
 pub(crate) fn kept_plan(

@@ -14,8 +14,8 @@ use ledger::{BuyerId, EventId, Ledger, Money, OrderId, Timestamp};
 use crate::checkout::frozen_credit::granting_orders;
 use crate::orders::origin::read_order;
 
-/// How test money has paid for an order. The orders of a buyer are voided in this sequence, so that spent credit is back in the balance
-/// before the order that has granted it withdraws it.
+/// How test money has paid for an order. The orders of a buyer are voided in this sequence, so that spent credit is
+/// back in the balance before the order that has granted it withdraws it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Source {
     Credit,
@@ -86,8 +86,9 @@ pub(super) async fn find(
     Ok(orders)
 }
 
-/// The orders that may have been paid with test money before payments had marks, if an account has test keys. Neither Stripe's nor Adyen's
-/// id of a payment shows its mode, so a person has to decide about them. Archived events admit nobody, and are not read.
+/// The orders that may have been paid with test money before payments had marks, if an account has test keys. Neither
+/// Stripe's nor Adyen's id of a payment shows its mode, so a person has to decide about them. Archived events admit
+/// nobody, and are not read.
 pub(super) fn unmarked(context: &Context) -> Result<Vec<TestOrder>, Problem> {
     let (live, mut orders) = (context.live(), Vec::new());
     if (live.accounts.iter()).any(|it| it.gateway.mode() == AccountMode::Test) {
@@ -114,8 +115,9 @@ fn marked(context: &Context) -> Result<Vec<TestOrder>, Problem> {
     Ok(orders)
 }
 
-/// The orders that nothing but the credit of `account` has paid for, if all of that credit is test money. `granted` is what test orders
-/// have granted to the account. A balance does not record its origins, so the orders of a buyer who has also had real credit stay.
+/// The orders that nothing but the credit of `account` has paid for, if all of that credit is test money. `granted` is
+/// what test orders have granted to the account. A balance does not record its origins, so the orders of a buyer who
+/// has also had real credit stay.
 async fn paid_with_test_credit(live: &Context, account: Account, granted: Money) -> Result<Vec<TestOrder>, Problem> {
     let has_money = |ledger: &Ledger, order: &Order| ledger.money_of(order).paid.is_positive();
     for (event, id) in granting_orders(live, account).await? {

@@ -1,8 +1,10 @@
-//! The job that voids test orders once their house or their account has live keys, or their house has no provider any more.
+//! The job that voids test orders once their house or their account has live keys, or their house has no provider any
+//! more.
 //!
-//! The ledger records a refund of all test money that is left, as after a refund in the provider's dashboard. That voids the tickets, frees
-//! their seats, withdraws credit, closes debts, follows exchanges, and writes reversing postings and corrections. No provider is called.
-//! A chargeback is first recorded as won, so that its money is refunded too. Money that a till has taken for such an order becomes a debt.
+//! The ledger records a refund of all test money that is left, as after a refund in the provider's dashboard. That
+//! voids the tickets, frees their seats, withdraws credit, closes debts, follows exchanges, and writes reversing
+//! postings and corrections. No provider is called. A chargeback is first recorded as won, so that its money is
+//! refunded too. Money that a till has taken for such an order becomes a debt.
 //!
 //! A pass keeps no state. Whatever it leaves undone is found by the next one, also on another leader.
 
@@ -29,7 +31,8 @@ use crate::payment_notices::{record_refunds, reverse_test_chargebacks};
 /// Stands in for a provider's id of the refund.
 const REFUND_ID: &str = "test-mode-ended";
 const PAUSE: Duration = Duration::from_millis(500);
-/// The most pauses between two passes while the accounts stay the same. A repair of a shard can bring a test order back.
+/// The most pauses between two passes while the accounts stay the same. A repair of a shard can bring a test order
+/// back.
 const PAUSES_MAX: u32 = 120;
 
 /// Runs a pass whenever the payment accounts have changed, and now and then, until it is dropped.
@@ -155,7 +158,8 @@ async fn reverse_payment(context: &Context, mut event: EventId, mut id: OrderId)
     Ok(())
 }
 
-/// The report that completes the pending refunds of a test payment, and refunds the rest. `None` without such a payment.
+/// The report that completes the pending refunds of a test payment, and refunds the rest. `None` without such a
+/// payment.
 fn reversal(ledger: &Ledger, order: &Order) -> Option<RecordRefunds> {
     let payment = ledger
         .online_payment(order.id)

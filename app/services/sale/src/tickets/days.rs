@@ -7,7 +7,8 @@ use locale::format::LocalTime;
 
 const DAY_MS: u64 = 24 * 3_600_000;
 
-/// The days on which a set of tickets is valid. The list is empty if the event is not divided into days; the event's own date applies then.
+/// The days on which a set of tickets is valid. The list is empty if the event is not divided into days; the event's
+/// own date applies then.
 pub struct Schedule<'a> {
     /// Start and end of each day, sorted.
     days: Vec<(Timestamp, Timestamp)>,
@@ -17,8 +18,8 @@ pub struct Schedule<'a> {
 }
 
 impl<'a> Schedule<'a> {
-    /// Builds a schedule from `own`, the days on which the tickets are valid. If `own` is empty, the schedule uses `all`, the days of the
-    /// whole event.
+    /// Builds a schedule from `own`, the days on which the tickets are valid. If `own` is empty, the schedule uses
+    /// `all`, the days of the whole event.
     pub fn new(own: Vec<(Timestamp, Timestamp)>, all: Vec<(Timestamp, Timestamp)>, zone: &'a str) -> Self {
         let is_whole_event = own.is_empty();
         Self {
@@ -28,8 +29,8 @@ impl<'a> Schedule<'a> {
         }
     }
 
-    /// Returns the days on which tickets for these sections are valid. The days of extras, such as parking, are used only if none of the
-    /// sections is for admission tickets.
+    /// Returns the days on which tickets for these sections are valid. The days of extras, such as parking, are used
+    /// only if none of the sections is for admission tickets.
     pub fn of(details: &'a EventDetails, sections: &[SectionNo]) -> Self {
         let is_extra = |it: &SectionNo| details.area_of(*it).is_some_and(|area| area.is_extra());
         let has_admission = !sections.iter().all(is_extra);
@@ -46,7 +47,8 @@ impl<'a> Schedule<'a> {
         &self.days
     }
 
-    /// The periods in which the tickets admit: each of their days, or the whole event for tickets without days of their own.
+    /// The periods in which the tickets admit: each of their days, or the whole event for tickets without days of their
+    /// own.
     pub fn periods(&self) -> Vec<(Timestamp, Timestamp)> {
         if self.is_whole_event {
             Vec::from_iter(self.span())
@@ -74,8 +76,8 @@ impl<'a> Schedule<'a> {
         Some((self.days.first()?.0, self.days.last()?.1))
     }
 
-    /// One line for each day, as in `Sat 3 Jul 2027, 12:00 – 02:00`. Tickets without days of their own get one line for the whole
-    /// event.
+    /// One line for each day, as in `Sat 3 Jul 2027, 12:00 – 02:00`. Tickets without days of their own get one line for
+    /// the whole event.
     pub fn lines(&self, language: Language) -> Vec<String> {
         let line = |(start, end): &(Timestamp, Timestamp)| {
             let [from, until] = [start, end].map(|at| LocalTime::new(*at, self.zone));
@@ -89,13 +91,14 @@ impl<'a> Schedule<'a> {
         self.periods().iter().map(line).collect()
     }
 
-    /// Formats the days on which tickets are valid as one text, separated by semicolons. Returns `None` if the list of days is empty.
+    /// Formats the days on which tickets are valid as one text, separated by semicolons. Returns `None` if the list of
+    /// days is empty.
     pub fn text(&self, language: Language) -> Option<String> {
         (!self.days.is_empty()).then(|| self.lines(language).join("; "))
     }
 
-    /// Formats the days of tickets briefly: the date and start time for a single day, or the first and last date for several days. `None`
-    /// if there are no days.
+    /// Formats the days of tickets briefly: the date and start time for a single day, or the first and last date for
+    /// several days. `None` if there are no days.
     pub fn dates(&self, language: Language) -> Option<String> {
         let start = |(at, _): &(Timestamp, Timestamp)| LocalTime::new(*at, self.zone);
         let (first, last) = (start(self.days.first()?), start(self.days.last()?));

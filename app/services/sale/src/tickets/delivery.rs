@@ -1,8 +1,8 @@
-//! Delayed delivery: after a fraud review, the organizer can withhold an order's tickets until shortly before the doors open.
-//! An event that is protected against resale withholds those of all orders.
+//! Delayed delivery: after a fraud review, the organizer can withhold an order's tickets until shortly before the doors
+//! open. An event that is protected against resale withholds those of all orders.
 //!
-//! Until then, the ticket codes are left out of all API responses, files and emails for the buyer. The box office and the scanners are not
-//! affected. A review's decision replaces the codes that the buyer has seen.
+//! Until then, the ticket codes are left out of all API responses, files and emails for the buyer. The box office and
+//! the scanners are not affected. A review's decision replaces the codes that the buyer has seen.
 //!
 //! Cancelling would harm honest buyers whose orders look like a reseller's, while a late ticket is only hard to sell.
 //! Without new codes the delay would protect nothing, because the first email leaves seconds after the payment. That
@@ -27,8 +27,8 @@ pub fn delivery_time(record: &EventRecord) -> Option<Timestamp> {
     Some(Timestamp(doors.0.saturating_sub(BEFORE_DOORS_MS)))
 }
 
-/// The time at which an order's withheld tickets will be delivered; `None` if the buyer already has them. The time is computed from the
-/// event's current date, so it follows every change of that date.
+/// The time at which an order's withheld tickets will be delivered; `None` if the buyer already has them. The time is
+/// computed from the event's current date, so it follows every change of that date.
 pub fn delivered_later(context: &Context, order: OrderId, record: &EventRecord) -> Option<Timestamp> {
     if record.details.has_resale_protection {
         delivery_time(record).filter(|at| context.backend.now() < *at)

@@ -51,14 +51,14 @@ pub fn refusal_of(refusal: DoorRefusal) -> (&'static str, Instead) {
     (result, instead)
 }
 
-/// Tells scanners how a ticket has been used. The state is `left` if the holder's latest scan was an exit, and otherwise `used`. It is
-/// returned together with the ticket's first scan. `None` if the ticket has not been used.
+/// Tells scanners how a ticket has been used. The state is `left` if the holder's latest scan was an exit, and
+/// otherwise `used`. It is returned together with the ticket's first scan. `None` if the ticket has not been used.
 pub fn use_of(scans: &[RecordedScan]) -> Option<(&'static str, &RecordedScan)> {
     use_during(scans, None)
 }
 
-/// Like [`use_of`], returns whether a ticket's holder has entered (`used`) or exited again (`left`), together with the ticket's first scan.
-/// Only scans within `period` count.
+/// Like [`use_of`], returns whether a ticket's holder has entered (`used`) or exited again (`left`), together with the
+/// ticket's first scan. Only scans within `period` count.
 pub fn use_during(scans: &[RecordedScan], period: Option<Period>) -> Option<(&'static str, &RecordedScan)> {
     let counts = |scan: &&RecordedScan| !scan.is_undone && scan.movement != Movement::Clash && scan.is_within(period);
     let first = scans.iter().find(counts)?;
@@ -70,8 +70,9 @@ pub fn use_during(scans: &[RecordedScan], period: Option<Period>) -> Option<(&'s
     Some((state, first))
 }
 
-/// The update that scanners receive when a scan is recorded or undone; `None` if the ticket's state does not change. If an entry is undone
-/// at a multi-day event (`has_days`), the update includes the entry's time, so that scanners know which day is affected.
+/// The update that scanners receive when a scan is recorded or undone; `None` if the ticket's state does not change. If
+/// an entry is undone at a multi-day event (`has_days`), the update includes the entry's time, so that scanners know
+/// which day is affected.
 pub fn change_by(
     hash: [u8; 8],
     scan: &RecordedScan,

@@ -49,7 +49,8 @@ fn qr_content(ticket: &TicketView, now: Timestamp) -> String {
     }
 }
 
-/// Returns the API view of a ticket to its buyer, its holder, the staff of its event or a scanner. Scanners and stewards get no code.
+/// Returns the API view of a ticket to its buyer, its holder, the staff of its event or a scanner. Scanners and
+/// stewards get no code.
 pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<TicketView, Problem> {
     Ok(find(context, &caller, id).await?.view)
 }
@@ -121,7 +122,8 @@ impl Deref for VisibleTicket {
     }
 }
 
-/// Finds a ticket by its id, and returns it with the view that the caller may see. Staff can also use the id in its QR code.
+/// Finds a ticket by its id, and returns it with the view that the caller may see. Staff can also use the id in its QR
+/// code.
 ///
 /// # Errors
 /// `TICKET_UNKNOWN`, also for a ticket that the caller may not see.
@@ -181,8 +183,9 @@ async fn view_for(context: &Context, caller: &Caller, found: &FoundTicket) -> Re
     })
 }
 
-/// Waits until the local replica of the order's home shard has applied the sale of this ticket. The ticket can be in another shard, whose
-/// replica is further ahead. Without the wait, the ticket's API view could lack its refund amounts.
+/// Waits until the local replica of the order's home shard has applied the sale of this ticket. The ticket can be in
+/// another shard, whose replica is further ahead. Without the wait, the ticket's API view could lack its refund
+/// amounts.
 async fn catch_up_with_order(context: &Context, ticket: &Ticket) -> Result<(), Problem> {
     let home = ticket.order.home();
     if home == ticket.id.shard() || ticket.state != TicketState::Valid {
@@ -198,8 +201,8 @@ async fn catch_up_with_order(context: &Context, ticket: &Ticket) -> Result<(), P
     Ok(())
 }
 
-/// Finds a ticket by the encrypted id in its QR code. Decrypting the id requires the code's revision, which third-party scanners do not
-/// send, so each revision is tried.
+/// Finds a ticket by the encrypted id in its QR code. Decrypting the id requires the code's revision, which third-party
+/// scanners do not send, so each revision is tried.
 fn ticket_of_code_id(context: &Context, id: TicketId) -> Result<Option<TicketId>, Problem> {
     let first = context.code_ids.ticket(id, 0);
     context.read(id.shard(), |ledger, _| {
@@ -210,8 +213,8 @@ fn ticket_of_code_id(context: &Context, id: TicketId) -> Result<Option<TicketId>
     })
 }
 
-/// Adds the holder's options to the view of a valid ticket: a pending transfer, a resale listing, and the refunds for a return or
-/// resale.
+/// Adds the holder's options to the view of a valid ticket: a pending transfer, a resale listing, and the refunds for a
+/// return or resale.
 fn with_holder_options(context: &Context, found: &FoundTicket, view: TicketView) -> Result<TicketView, Problem> {
     if view.status != "valid" {
         return Ok(view);
@@ -266,8 +269,8 @@ fn with_holder_options(context: &Context, found: &FoundTicket, view: TicketView)
     })
 }
 
-/// Finds a ticket if the caller may see it. A buyer may see the tickets that they hold. Staff may see the tickets of events for which they
-/// have the permission `task`.
+/// Finds a ticket if the caller may see it. A buyer may see the tickets that they hold. Staff may see the tickets of
+/// events for which they have the permission `task`.
 pub async fn find_visible(context: &Context, caller: &Caller, id: &str, task: Task) -> Result<FoundTicket, Problem> {
     let found = find_any(context, text::parse_ticket(id).ok_or_else(unknown)?).await?;
     let is_visible = match caller.role {
@@ -319,8 +322,8 @@ pub async fn find_any(context: &Context, id: TicketId) -> Result<FoundTicket, Pr
     })
 }
 
-/// Builds the API view of a ticket. The view is for the ticket's holder, or for the organizer's staff if `for_house` is set. If the box
-/// office has printed the ticket, only staff get its code.
+/// Builds the API view of a ticket. The view is for the ticket's holder, or for the organizer's staff if `for_house` is
+/// set. If the box office has printed the ticket, only staff get its code.
 pub async fn describe(context: &Context, found: &FoundTicket, for_house: bool) -> Result<TicketView, Problem> {
     let price = typed_price(context, &found.record, &found.ticket).await?;
     let places = Places::of(context, &found.record)?;
@@ -354,7 +357,8 @@ pub async fn ticket_kind(context: &Context, record: &EventRecord, ticket: &Ticke
     })
 }
 
-/// Reads a ticket's type and price from the home shard of its order. Returns `None` at once if the event has no ticket types.
+/// Reads a ticket's type and price from the home shard of its order. Returns `None` at once if the event has no ticket
+/// types.
 async fn typed_price(context: &Context, record: &EventRecord, ticket: &Ticket) -> Result<Option<SeatPrice>, Problem> {
     if record.details.ticket_types.is_empty() {
         return Ok(None);
@@ -372,7 +376,8 @@ async fn typed_price(context: &Context, record: &EventRecord, ticket: &Ticket) -
     }
 }
 
-/// The label in a ticket's signed token: the seat or standing section, and the ticket type. See [`base::keys::TicketPayload::s`].
+/// The label in a ticket's signed token: the seat or standing section, and the ticket type. See
+/// [`base::keys::TicketPayload::s`].
 fn ticket_label(places: &Places<'_>, section: SectionNo, seat: Option<SeatNo>, ticket_type: Option<&str>) -> String {
     let record = places.record();
     let painted = places.hall().and(seat).map(|seat| places.seat(section, seat).label());
@@ -474,8 +479,8 @@ pub fn event_of_code(context: &Context, code: &str) -> Option<EventId> {
     }
 }
 
-/// Finds a live or archived event by the first 64 bits of its id. A ticket code contains only that half of the event's id; see
-/// [`event_half`].
+/// Finds a live or archived event by the first 64 bits of its id. A ticket code contains only that half of the event's
+/// id; see [`event_half`].
 pub fn event_with_half(context: &Context, half: u64) -> Option<AnyEvent> {
     let first = EventId(u128::from(half) << 64);
     let next = catalogue::backend::read_catalogue(&*context.backend, |catalogue| {

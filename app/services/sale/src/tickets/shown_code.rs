@@ -39,8 +39,8 @@ pub fn code_key(context: &Context, event: &EventRecord) -> Option<CodeKey> {
     is_changing.then(|| context.pass_tokens.code_key(event.plan.event))
 }
 
-/// Builds a ticket's code in the form in which it is shown. The code is for the ticket's holder, or, if `for_house` is set, for the box
-/// office to print.
+/// Builds a ticket's code in the form in which it is shown. The code is for the ticket's holder, or, if `for_house` is
+/// set, for the box office to print.
 pub(crate) fn shown_code_of(
     context: &Context,
     event: &EventRecord,
@@ -74,8 +74,8 @@ pub(crate) fn shown_code_of(
     })
 }
 
-/// Builds the content of a ticket's QR code: a URL that ends in the ticket code, so that any phone's camera can open it. If the event has
-/// no URL, the content is the ticket code alone.
+/// Builds the content of a ticket's QR code: a URL that ends in the ticket code, so that any phone's camera can open
+/// it. If the event has no URL, the content is the ticket code alone.
 fn address_of_code(context: &Context, event: EventId, ticket: &CodedTicket, id: TicketId) -> String {
     let (section, seat) = ticket.place;
     let code = context.ticket_keys.code(&CodeFacts {

@@ -19,7 +19,8 @@ use super::shown_code::ShownCode;
 use crate::events::about::{end_of_event, place_line};
 use crate::texts::{OrderMailTexts, ReminderTexts, ReservationTexts};
 
-/// An order with its event and the recipient's profile: the inputs from which emails, documents and wallet passes are written.
+/// An order with its event and the recipient's profile: the inputs from which emails, documents and wallet passes are
+/// written.
 pub struct Words<'a> {
     pub places: &'a Places<'a>,
     pub order: &'a Order,
@@ -28,7 +29,8 @@ pub struct Words<'a> {
     /// Whether the text is for the order's buyer, or for the customer who has taken their place
     /// ([`customer_of`](crate::mails::holders::customer_of)). Other holders must not see what the buyer has paid.
     pub for_buyer: bool,
-    /// Whether the tickets are rendered for the organizer's staff to print at the box office, instead of for the ticket holder.
+    /// Whether the tickets are rendered for the organizer's staff to print at the box office, instead of for the ticket
+    /// holder.
     pub for_house: bool,
     /// The holder's profile, which determines the language and the email address.
     pub profile: &'a Profile,
@@ -72,8 +74,8 @@ fn with_days(name: &str, record: &EventRecord, days: &Schedule<'_>, language: La
     }
 }
 
-/// Formats when tickets are valid: their days if they have any, and otherwise the event's date and time. Returns an empty string if neither
-/// is known.
+/// Formats when tickets are valid: their days if they have any, and otherwise the event's date and time. Returns an
+/// empty string if neither is known.
 pub fn when(record: &EventRecord, days: &Schedule<'_>, language: Language) -> String {
     let details = &record.details;
     let time = |at| LocalTime::new(at, &details.time_zone).date_and_clock(language);
@@ -133,8 +135,8 @@ impl<'a> Words<'a> {
         [self.texts().row, self.texts().seat]
     }
 
-    /// Returns the content of the QR code that is printed on a ticket, and the instructions that are printed beside it. The content is
-    /// empty in two cases:
+    /// Returns the content of the QR code that is printed on a ticket, and the instructions that are printed beside it.
+    /// The content is empty in two cases:
     ///
     /// - The ticket has a rotating code, which only a phone can show.
     /// - The box office has already printed the ticket.
@@ -153,8 +155,8 @@ impl<'a> Words<'a> {
         }
     }
 
-    /// The text that tells the holder to show the ticket on a phone, because its QR code changes regularly. The URL of the order's page
-    /// follows if it is known.
+    /// The text that tells the holder to show the ticket on a phone, because its QR code changes regularly. The URL of
+    /// the order's page follows if it is known.
     pub fn code_on_phone(&self) -> String {
         let t = self.texts();
         match &self.page {
@@ -233,8 +235,8 @@ impl<'a> Words<'a> {
         ticket_price(language, amount.0, &currency(self.places.record()))
     }
 
-    /// A hash of the details that can differ between two emails about an order: the event's name, time and venue, the price and the number
-    /// of tickets. It is the same on every node that has the same state.
+    /// A hash of the details that can differ between two emails about an order: the event's name, time and venue, the
+    /// price and the number of tickets. It is the same on every node that has the same state.
     pub fn content_hash(&self) -> String {
         let (order, name) = (self.order, &self.places.record().name);
         let tickets = order.tickets().count();
@@ -275,7 +277,8 @@ impl<'a> Words<'a> {
         fill(sentence, &[&self.deadline().deadline(language)])
     }
 
-    /// How the customer pays for a box office reservation, or gets its tickets if they are free. `has_link`: a link to the order follows.
+    /// How the customer pays for a box office reservation, or gets its tickets if they are free. `has_link`: a link to
+    /// the order follows.
     pub fn how_to_pay(&self, has_link: bool) -> String {
         let t = ReminderTexts::of(self.profile.language);
         let sentence = match (self.order.amount().is_zero(), has_link) {

@@ -57,7 +57,8 @@ pub fn unlocked_areas(record: &EventRecord, sections: &[SectionNo]) -> Vec<Strin
     named.map(|area| area.name.clone()).collect()
 }
 
-/// The seats that are reserved for holders of this promo code and are still available, according to this node's replicas.
+/// The seats that are reserved for holders of this promo code and are still available, according to this node's
+/// replicas.
 pub(crate) fn free_seats(
     context: &SaleContext,
     record: &EventRecord,

@@ -1,14 +1,15 @@
 //! The text format of promo codes.
 //!
-//! Single-use codes are not stored. Each is computed from its voucher's key and a serial number, so even a hundred thousand codes take no
-//! space. A code has twelve characters, from an alphabet without easily confused letters. It encodes the obfuscated serial number and a
-//! 40-bit check value, which makes guessing impractical.
+//! Single-use codes are not stored. Each is computed from its voucher's key and a serial number, so even a hundred
+//! thousand codes take no space. A code has twelve characters, from an alphabet without easily confused letters. It
+//! encodes the obfuscated serial number and a 40-bit check value, which makes guessing impractical.
 
 use ledger::events::EventRules;
 use ledger::vouchers::{Voucher, VoucherCode, VoucherCodes};
 use sha2::{Digest, Sha256};
 
-/// The characters of generated promo codes: Crockford's Base32 alphabet, which has the digits and all capital letters except I, L, O and U.
+/// The characters of generated promo codes: Crockford's Base32 alphabet, which has the digits and all capital letters
+/// except I, L, O and U.
 const LETTERS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
 const LENGTH: usize = 12;
@@ -39,8 +40,8 @@ pub fn find_code(rules: &EventRules, typed: &str) -> Option<VoucherCode> {
     })
 }
 
-/// Decodes a single-use code that a buyer has typed, and returns its serial number; `None` if the code is invalid. Case and punctuation are
-/// ignored. This is the inverse of [`generated_code`].
+/// Decodes a single-use code that a buyer has typed, and returns its serial number; `None` if the code is invalid. Case
+/// and punctuation are ignored. This is the inverse of [`generated_code`].
 pub fn generated_number(key: &[u8; 16], typed: &str) -> Option<u32> {
     number(key, read(&letters(typed))?)
 }
@@ -94,8 +95,8 @@ fn check(key: &[u8; 16], single: u32) -> u64 {
     hash(b"usher voucher check 1", key, single.into()) & ((1 << CHECK_BITS) - 1)
 }
 
-/// A pseudo-random mask that is combined with the serial number of a single-use promo code by XOR, so that consecutive codes do not look
-/// alike.
+/// A pseudo-random mask that is combined with the serial number of a single-use promo code by XOR, so that consecutive
+/// codes do not look alike.
 fn mask(key: &[u8; 16], check: u64) -> u64 {
     hash(b"usher voucher mask 1", key, check) & ((1 << (5 * LENGTH as u32 - CHECK_BITS)) - 1)
 }

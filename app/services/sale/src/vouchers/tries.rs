@@ -13,11 +13,11 @@ use super::text::find_code;
 /// The rate limit keys against which a request's wrong codes are counted.
 #[derive(Clone, Copy)]
 pub struct CodeTries {
-    /// The rate limit key for wrong promo codes: the signed-in caller, or else the client's IP address. `None` for an anonymous request
-    /// that did not come over a network.
+    /// The rate limit key for wrong promo codes: the signed-in caller, or else the client's IP address. `None` for an
+    /// anonymous request that did not come over a network.
     pub sender: Option<Sender>,
-    /// A second key for the rate limit on wrong promo codes: the IP address of the network connection. It is set if the first key is an IP
-    /// address that the request merely reports, which the client could have forged.
+    /// A second key for the rate limit on wrong promo codes: the IP address of the network connection. It is set if the
+    /// first key is an IP address that the request merely reports, which the client could have forged.
     pub connection: Option<Sender>,
 }
 
@@ -29,7 +29,8 @@ impl CodeTries {
         }
     }
 
-    /// Looks up a typed promo code, in any spelling; `None` if the event has no such code, which counts as a wrong attempt.
+    /// Looks up a typed promo code, in any spelling; `None` if the event has no such code, which counts as a wrong
+    /// attempt.
     ///
     /// # Errors
     /// `VOUCHER_TRIES_MAX` after too many wrong codes.
@@ -37,8 +38,9 @@ impl CodeTries {
         self.attempt(context, || find_code(rules, typed))
     }
 
-    /// Runs `find`, which looks up a code that a client has entered, under a rate limit against guessing codes. If `find` returns `None`,
-    /// the attempt counts as a wrong guess. The limit is the same as for promo codes in [`Self::find`].
+    /// Runs `find`, which looks up a code that a client has entered, under a rate limit against guessing codes. If
+    /// `find` returns `None`, the attempt counts as a wrong guess. The limit is the same as for promo codes in
+    /// [`Self::find`].
     pub fn attempt<T>(self, context: &SaleContext, find: impl FnOnce() -> Option<T>) -> Result<Option<T>, Problem> {
         let now_us = context.started.elapsed().as_micros() as u64;
         let rates = &context.rates;

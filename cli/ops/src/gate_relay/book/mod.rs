@@ -161,8 +161,8 @@ pub struct Book {
     /// The tickets whose money has gone back.
     unpaid: BTreeSet<Hash>,
     doors: Vec<String>,
-    /// The search results that each door has got, by door and handle. Only the shop can verify a handle, so no other one admits. They
-    /// have names, and are never stored.
+    /// The search results that each door has got, by door and handle. Only the shop can verify a handle, so no other
+    /// one admits. They have names, and are never stored.
     searched: HashMap<(String, String), Details>,
     /// What phones learn from each other.
     changes: Vec<Value>,
@@ -254,7 +254,8 @@ impl Book {
         Ok(())
     }
 
-    /// Codes leave the list after a restore, and old typed codes with the upgrade of the shop. Phones then have to load it again.
+    /// Codes leave the list after a restore, and old typed codes with the upgrade of the shop. Phones then have to load
+    /// it again.
     fn forget_unlisted(&mut self) {
         let listed: HashSet<&Hash> = self.order.iter().collect();
         let before = self.rows.len();
@@ -305,7 +306,8 @@ impl Book {
         }
     }
 
-    /// `state` is what the ticket is, and for a used one the door and the time. Scans that were made here are known better.
+    /// `state` is what the ticket is, and for a used one the door and the time. Scans that were made here are known
+    /// better.
     fn learn(&mut self, hash: Hash, state: &[Value]) {
         let text = |at: usize| state.get(at).and_then(Value::as_str).unwrap_or_default();
         let door = self.door(text(1));
@@ -453,8 +455,8 @@ impl Book {
         self.rules.terms.area(section_name(&self.event, row.section))
     }
 
-    /// Decides about a scan and records it. Returns the answer for the phone. `now` is the time by which doors are open or closed;
-    /// without it, each door admits everybody, as for scans that have counted already.
+    /// Decides about a scan and records it. Returns the answer for the phone. `now` is the time by which doors are open
+    /// or closed; without it, each door admits everybody, as for scans that have counted already.
     pub fn scan(&mut self, door: &str, request: &ScanRequest, now: Option<Timestamp>) -> Value {
         let mut answer = json!({ "scan_id": request.scan_id });
         let code = match self.find(&request.code) {

@@ -111,8 +111,8 @@ fn check_missing_entries(replicas: &Replicas, are_majority: bool, report: &mut V
     }
 }
 
-/// P7: no buyer has more seats than an event allows, or all nights of a tour together. The box office can exceed the limit, and
-/// extras do not count.
+/// P7: no buyer has more seats than an event allows, or all nights of a tour together. The box office can exceed the
+/// limit, and extras do not count.
 fn check_purchase_limits(ledgers: &[&Ledger], report: &mut VerificationReport) {
     // The seats and their limit.
     let mut bought: BTreeMap<(Limited, BuyerId), (u32, u16)> = BTreeMap::new();

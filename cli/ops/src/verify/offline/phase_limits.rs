@@ -69,7 +69,8 @@ fn check_admissions(ledgers: &[&Ledger], report: &mut VerificationReport) {
     }
 }
 
-/// Whether a rollback has lost a roster entry with the index of an order's pass, so that a later entry can have the same.
+/// Whether a rollback has lost a roster entry with the index of an order's pass, so that a later entry can have the
+/// same.
 fn is_index_reused(ledgers: &[&Ledger], home: &Ledger, order: &Order) -> bool {
     cut::admitted_by(home, order).is_some_and(|(plan, index)| {
         let mut rooms = ledgers.iter().filter_map(|it| it.waiting_room(plan.event));
@@ -85,8 +86,8 @@ struct Capacity {
     places: u32,
 }
 
-/// The valid tickets of a capacity that were sold under a ceiling, and the void tickets of other sales. The first can exceed the
-/// share by the second, because a full share still sells resale tickets.
+/// The valid tickets of a capacity that were sold under a ceiling, and the void tickets of other sales. The first can
+/// exceed the share by the second, because a full share still sells resale tickets.
 #[derive(Default)]
 struct Sold {
     valid: u32,

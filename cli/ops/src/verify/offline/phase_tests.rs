@@ -1,4 +1,5 @@
-//! An admission or a share with too many tickets is reported. Cluster version 6 sells them, and the newest version does not.
+//! An admission or a share with too many tickets is reported. Cluster version 6 sells them, and the newest version does
+//! not.
 
 use ledger::after_sale::ReturnTerms;
 use ledger::command::{ChangeBuyer, LegWant, OpenOrder, QueuePass, Want};

@@ -145,8 +145,8 @@ impl TransitionChecker {
         }
     }
 
-    /// P1: a command that adds to the places of a day, an area or a tier stays within its present capacity. A capacity that was lowered
-    /// below them is no violation.
+    /// P1: a command that adds to the places of a day, an area or a tier stays within its present capacity. A capacity
+    /// that was lowered below them is no violation.
     fn check_capacities(&mut self, ledger: &Ledger, added: &BTreeMap<SectionKey, i64>) {
         let raised = added.iter().filter(|(_, places)| **places > 0);
         let events: BTreeSet<EventId> = raised.map(|(key, _)| key.event).collect();

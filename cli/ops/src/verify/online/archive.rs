@@ -1,5 +1,5 @@
-//! The checks of a cluster with an archive. Each archived event is checked alone, with the payments of its orders, so only one file
-//! is in memory at a time. The remaining payments belong to the live state.
+//! The checks of a cluster with an archive. Each archived event is checked alone, with the payments of its orders, so
+//! only one file is in memory at a time. The remaining payments belong to the live state.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -40,8 +40,8 @@ impl fmt::Display for Money<'_> {
     }
 }
 
-/// The provider has for each order what its postings say, from one charge, and nothing for an order without postings. While a sale is
-/// not `settled`, orders whose payment is in progress are left out.
+/// The provider has for each order what its postings say, from one charge, and nothing for an order without postings.
+/// While a sale is not `settled`, orders whose payment is in progress are left out.
 pub(super) fn check(
     orders: &[ClientOrder],
     payments: &[Payment],

@@ -159,11 +159,13 @@ fn check_seats_sold_once(orders: &[ClientOrder], replica: &ReplicaIndex<'_>, rep
     }
 }
 
-/// P1: no day, area or price tier has more tickets and reservations than places. Sections that share a limit are in one group.
+/// P1: no day, area or price tier has more tickets and reservations than places. Sections that share a limit are in one
+/// group.
 fn check_capacities(replica: &Replica, report: &mut VerificationReport) {
     let mut taken = BTreeMap::new();
     for section in replica.groups.iter().flat_map(|group| &group.sections) {
-        // A ticket that is listed for resale is valid, but its place has the status available, or is held for its buyer.
+        // A ticket that is listed for resale is valid, but its place has the status available, or is held for its
+        // buyer.
         let tickets = section.sold_seats.len() as u64;
         let places = tickets.max(section.held + section.pinned + section.sold);
         for limit in &section.limits {

@@ -93,7 +93,8 @@ async fn members(admins: &[impl Into<Endpoint> + Clone]) -> Result<Vec<Endpoint>
     Ok(cores)
 }
 
-/// One reading of a node's shards and archive. `flawless`, by seal, keeps later readings from checking the same files again.
+/// One reading of a node's shards and archive. `flawless`, by seal, keeps later readings from checking the same files
+/// again.
 async fn check_sales(
     admin: &Endpoint,
     providers: &[SocketAddr],

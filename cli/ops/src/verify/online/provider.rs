@@ -29,7 +29,8 @@ pub struct Payment {
 }
 
 impl Payment {
-    /// What the seller has of the buyer's money, in minor units. Negative if a bank has taken back money that was refunded.
+    /// What the seller has of the buyer's money, in minor units. Negative if a bank has taken back money that was
+    /// refunded.
     pub fn kept_amount(&self) -> i128 {
         i128::from(self.captured_amount) - i128::from(self.refunded_amount) - i128::from(self.disputed_amount)
     }

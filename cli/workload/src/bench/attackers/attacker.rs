@@ -1,5 +1,6 @@
-//! Behaviour of attackers: ten tabs, another address with each request, requests without a pause, requests that are repeated and
-//! requests that never end. Half of them hold as many seats as they can and never pay; the others pay in the last second.
+//! Behaviour of attackers: ten tabs, another address with each request, requests without a pause, requests that are
+//! repeated and requests that never end. Half of them hold as many seats as they can and never pay; the others pay in
+//! the last second.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;

@@ -1,9 +1,9 @@
-//! `usher bench rush --attackers`: a sale in which some people try to get more than their share, or to keep seats from the
-//! others, compared with the same sale among honest people.
+//! `usher bench rush --attackers`: a sale in which some people try to get more than their share, or to keep seats from
+//! the others, compared with the same sale among honest people.
 //!
-//! Every person has one account and one card. [`person`] is the common behaviour, and [`attacker`] that of attackers. They
-//! report addresses with `X-Forwarded-For`, as behind a proxy: attackers another one with each request, and a tenth of the
-//! honest people share one, as on a campus.
+//! Every person has one account and one card. [`person`] is the common behaviour, and [`attacker`] that of attackers.
+//! They report addresses with `X-Forwarded-For`, as behind a proxy: attackers another one with each request, and a
+//! tenth of the honest people share one, as on a campus.
 
 mod attacker;
 mod person;

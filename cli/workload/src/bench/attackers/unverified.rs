@@ -1,8 +1,8 @@
 //! `usher bench rush --bot-addresses`: what bots gain from verification at the turn.
 //!
-//! They join with many addresses, and get a mailbox only for those whose turn is near. In a second sale all people sign in before they
-//! join, and the bots have as many mailboxes as they needed in the first. They are assumed to have the CPU time for every challenge, enough
-//! networks, and a card for each address.
+//! They join with many addresses, and get a mailbox only for those whose turn is near. In a second sale all people sign
+//! in before they join, and the bots have as many mailboxes as they needed in the first. They are assumed to have the
+//! CPU time for every challenge, enough networks, and a card for each address.
 
 use std::fmt;
 use std::net::SocketAddr;
@@ -24,7 +24,8 @@ use crate::bench::on_sale::{self, MailServer};
 use crate::local_cluster::RequestLimits;
 use crate::one_thread::on_one_thread;
 
-/// People ahead at which a bot verifies: those of ten seconds. Calls run minutes ahead, and would reach most of this small queue.
+/// People ahead at which a bot verifies: those of ten seconds. Calls run minutes ahead, and would reach most of this
+/// small queue.
 const NEAR: u64 = ADMIT_PER_MINUTE as u64 / 6;
 
 #[derive(Serialize)]

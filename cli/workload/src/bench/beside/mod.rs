@@ -1,7 +1,8 @@
 //! `usher bench beside`: what an organizer's other work costs a sale in the same cluster.
 //!
-//! Buyers reserve and pay without a pause. Short rounds with and without the other work follow each other in pairs, and every other pair
-//! begins with the other kind, so that a change of the machine's speed meets both alike. The result is the median of the pairs' ratios.
+//! Buyers reserve and pay without a pause. Short rounds with and without the other work follow each other in pairs, and
+//! every other pair begins with the other kind, so that a change of the machine's speed meets both alike. The result is
+//! the median of the pairs' ratios.
 //!
 //! `usher bench beside nothing` shows the noise. The other work has a fixed rate, so it takes a larger share of a
 //! slower host.
@@ -41,7 +42,8 @@ pub enum Work {
     AfterSale,
 }
 
-/// Buyers reserve and pay without a pause, in a cluster that is started for it. Rounds with and without the other work take turns.
+/// Buyers reserve and pay without a pause, in a cluster that is started for it. Rounds with and without the other work
+/// take turns.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Options {
     /// What happens beside the sale.

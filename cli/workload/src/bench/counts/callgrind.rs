@@ -82,7 +82,8 @@ impl Callgrind {
     }
 }
 
-/// Reads a profile in the Callgrind format, in which a line `calls=` follows the line `cfn=` that names the called function.
+/// Reads a profile in the Callgrind format, in which a line `calls=` follows the line `cfn=` that names the called
+/// function.
 fn parse(profile: &str) -> Option<Counts> {
     let (mut instructions, mut allocations, mut called) = (None, 0.0, "");
     let first_number = |text: &str| text.split_whitespace().next()?.parse::<f64>().ok();

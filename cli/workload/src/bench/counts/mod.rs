@@ -1,8 +1,9 @@
-//! `usher bench counts`: instructions and allocations of a join, a poll and a reservation through the API, and of an arrival and
-//! a purchase through the pages.
+//! `usher bench counts`: instructions and allocations of a join, a poll and a reservation through the API, and of an
+//! arrival and a purchase through the pages.
 //!
-//! One node runs under callgrind, and people send one request at a time, so every change has a log entry of its own. The
-//! work of the idle node for the same time is subtracted. Unlike times, these figures hardly depend on the machine's load.
+//! One node runs under callgrind, and people send one request at a time, so every change has a log entry of its own.
+//! The work of the idle node for the same time is subtracted. Unlike times, these figures hardly depend on the
+//! machine's load.
 //!
 //! 300 signed-in people send the requests. At a second node, 30 people go through the pages one after the other; their
 //! figures include the emails and the read model. That event has a logo, a photograph and a description, and its

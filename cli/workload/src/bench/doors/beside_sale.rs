@@ -1,6 +1,7 @@
 //! The effect of scans and a sale in the same cluster on each other.
 //!
-//! Rounds of each alone and of both together follow each other, so that a change of the machine's speed meets all alike.
+//! Rounds of each alone and of both together follow each other, so that a change of the machine's speed meets all
+//! alike.
 
 use std::net::SocketAddr;
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -1,9 +1,9 @@
 //! `usher bench door`: a simulated evening of a real cluster, with copied tickets and doors that lose their connection.
 //!
-//! People come over two hours of simulated time, which passes as fast as the cluster answers. Some tickets were copied, and both
-//! people come. Some doors have no connection for half an hour: they decide as phones do, with the list that they have loaded, and
-//! report afterwards. The same evening is then repeated with a relay, which decides for all doors. At the end, the doors can scan beside
-//! a sale.
+//! People come over two hours of simulated time, which passes as fast as the cluster answers. Some tickets were copied,
+//! and both people come. Some doors have no connection for half an hour: they decide as phones do, with the list that
+//! they have loaded, and report afterwards. The same evening is then repeated with a relay, which decides for all
+//! doors. At the end, the doors can scan beside a sale.
 
 mod beside_sale;
 mod evening;
@@ -22,7 +22,8 @@ use crate::client::ClusterClient;
 use crate::local_cluster::Cluster;
 use crate::progress::Progress;
 
-/// People come over two hours of simulated time, in a cluster that is started for it. Some doors have no connection for half an hour.
+/// People come over two hours of simulated time, in a cluster that is started for it. Some doors have no connection for
+/// half an hour.
 #[derive(Clone, Copy, Debug, clap::Args)]
 pub struct Options {
     /// Number of tickets. One person comes with each.

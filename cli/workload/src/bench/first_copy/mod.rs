@@ -74,7 +74,8 @@ pub async fn run(options: Options, dir: &Path) -> Result<(), Error> {
     Ok(())
 }
 
-/// Gives the single node of a new cluster this number of paid orders. They are applied to a backup of it, which then replaces its data.
+/// Gives the single node of a new cluster this number of paid orders. They are applied to a backup of it, which then
+/// replaces its data.
 async fn fill(cluster: &mut Cluster, count: u32) -> Result<(), Error> {
     let progress = Progress::plain_lines();
     progress.print(&format!("creating {count} paid orders"));

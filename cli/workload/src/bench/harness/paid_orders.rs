@@ -1,4 +1,5 @@
-//! The commands that the API and the workers propose for a paid order of two seats, for benchmarks that need millions of orders.
+//! The commands that the API and the workers propose for a paid order of two seats, for benchmarks that need millions
+//! of orders.
 
 use ledger::command::{LegWant, OpenOrder, Want};
 use ledger::mail::MailResult;

@@ -1,4 +1,5 @@
-//! Many people, each as an `Authorization` header line: with development tokens, or signed in with the codes in a development node's mailbox.
+//! Many people, each as an `Authorization` header line: with development tokens, or signed in with the codes in a
+//! development node's mailbox.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;

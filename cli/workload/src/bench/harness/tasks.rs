@@ -69,7 +69,8 @@ pub fn connections(nodes: &[SocketAddr], count: usize) -> Vec<Connection> {
     nodes.map(|node| Connection::new(*node)).collect()
 }
 
-/// Divides the items among the connections, each of which handles one at a time. Returns the results in the items' order.
+/// Divides the items among the connections, each of which handles one at a time. Returns the results in the items'
+/// order.
 pub async fn in_parts<I, T>(
     connections: &mut [Connection],
     items: &[I],

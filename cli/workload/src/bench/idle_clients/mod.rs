@@ -1,8 +1,8 @@
 //! `usher bench idle-clients`: how long a purchase takes while other clients keep connections open and use none of
 //! them.
 //!
-//! The streams come from thousands of addresses, and half-open connections from one, as in an attack. [`connections`] opens
-//! them, and purchases are measured first without and then with them.
+//! The streams come from thousands of addresses, and half-open connections from one, as in an attack. [`connections`]
+//! opens them, and purchases are measured first without and then with them.
 //!
 //! One buyer reserves and pays for one seat after the other, at the node that has all event streams and half-sent
 //! webhooks.

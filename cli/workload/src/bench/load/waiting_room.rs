@@ -93,7 +93,8 @@ impl WaitingRoomLoad {
         calls::queue_join().query(&JoinQuery { event_id, code: None })
     }
 
-    /// Joins with all buyers, and waits until the waiting room is open and positions are drawn. Returns their queue tokens.
+    /// Joins with all buyers, and waits until the waiting room is open and positions are drawn. Returns their queue
+    /// tokens.
     pub async fn enter(&self, buyers: &[String], clients: usize) -> Result<Vec<String>, Error> {
         let join = self.join_call();
         let mut connections = connections(&self.servers.targets, clients);

@@ -1,7 +1,8 @@
-//! A sale as its buyers send it: signed-in people join a waiting room and poll it, and the first of them reserve and pay.
+//! A sale as its buyers send it: signed-in people join a waiting room and poll it, and the first of them reserve and
+//! pay.
 //!
-//! The steps run one after the other, so that each has a cost of its own. Every request has another person's token, and each person
-//! stays with one connection.
+//! The steps run one after the other, so that each has a cost of its own. Every request has another person's token, and
+//! each person stays with one connection.
 
 use std::time::Duration;
 

@@ -25,7 +25,8 @@ The show lasts about **two and a half hours**, without an interval. A support ac
 
 The venue's [guide for visitors](https://example.org/visit) describes step-free entrances and parking.";
 
-/// Gives the organizer a brand, and returns the details of an event with a photograph that is `picture_width` pixels wide.
+/// Gives the organizer a brand, and returns the details of an event with a photograph that is `picture_width` pixels
+/// wide.
 pub async fn set_up(cores: &[SocketAddr], picture_width: u32) -> Result<About, Error> {
     let client = ClusterClient::new(cores, 1);
     let organizer = bearer(&token(&client, ORGANIZER, "organizer").await?);

@@ -1,5 +1,6 @@
-//! A phone's browser with cookies and a cache. It sends forms, solves challenges, and loads the files that pages name. It runs no
-//! scripts. Its visitor has followed a tracking link, so its addresses carry a source, as the shop's links do.
+//! A phone's browser with cookies and a cache. It sends forms, solves challenges, and loads the files that pages name.
+//! It runs no scripts. Its visitor has followed a tracking link, so its addresses carry a source, as the shop's links
+//! do.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read as _;
@@ -80,7 +81,8 @@ impl<'a> Browser<'a> {
         }
     }
 
-    /// Opens a page, and follows redirects. One to the seats is left to the caller, because that page belongs to the purchase.
+    /// Opens a page, and follows redirects. One to the seats is left to the caller, because that page belongs to the
+    /// purchase.
     pub async fn open(&mut self, path: &str) -> Result<(), Error> {
         self.path = path.to_owned();
         for _ in 0..REDIRECTS_MAX {
@@ -233,7 +235,8 @@ fn files(page: &str) -> impl Iterator<Item = String> {
     addresses.filter(|address| address.starts_with('/'))
 }
 
-/// The first candidate of an element's `srcset` that is wide enough, or else the last one. The last of its `sizes` is for phones.
+/// The first candidate of an element's `srcset` that is wide enough, or else the last one. The last of its `sizes` is
+/// for phones.
 fn chosen_picture(tag: &str) -> Option<String> {
     let (candidates, sizes) = (quoted(tag, "srcset=")?, quoted(tag, "sizes=")?);
     let width = sizes.rsplit(", ").next()?.strip_suffix("px");

@@ -1,7 +1,8 @@
-//! `usher bench on-sale`: people with empty caches go through the shop's pages, from the event page to the email with their tickets.
+//! `usher bench on-sale`: people with empty caches go through the shop's pages, from the event page to the email with
+//! their tickets.
 //!
-//! One cluster sells two events. At the first, a [`sample`] takes one step at a time, which gives the cost of each step. At the second,
-//! the [`crowd`] arrives and buys as fast as it can, which gives the rates.
+//! One cluster sells two events. At the first, a [`sample`] takes one step at a time, which gives the cost of each
+//! step. At the second, the [`crowd`] arrives and buys as fast as it can, which gives the rates.
 //!
 //! An arrival is the event page and its files, a sign-in with an emailed code, a challenge, and the queue page. A
 //! purchase is the seats page and its map, two seats that the shop finds, the checkout, the payment, the tickets with
@@ -60,8 +61,8 @@ use crate::progress::Progress;
 
 const SHARDS: u16 = 3;
 
-/// People with empty caches join a waiting room, and each buys two seats. A mail server takes 0.1 s per email. Each measurement lasts
-/// until emails, captures and the read model are finished, and the sale is verified at the end.
+/// People with empty caches join a waiting room, and each buys two seats. A mail server takes 0.1 s per email. Each
+/// measurement lasts until emails, captures and the read model are finished, and the sale is verified at the end.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Options {
     /// Number of people who join the waiting room.
@@ -70,7 +71,8 @@ pub struct Options {
     /// Verify email addresses when the turn is near, instead of signing in before joining.
     #[arg(long)]
     verify_at_turn: bool,
-    /// Number of people who join through the pages. The others join by API, and use the pages at their turn. Default: all.
+    /// Number of people who join through the pages. The others join by API, and use the pages at their turn. Default:
+    /// all.
     #[arg(long, requires = "verify_at_turn", value_name = "PEOPLE", value_parser = clap::value_parser!(u32).range(1..))]
     through_pages: Option<u32>,
     /// Share of the people who have left when their turn comes.

@@ -9,8 +9,8 @@ use image::{ExtendedColorType, ImageEncoder};
 pub const USUAL_WIDTH: u32 = 1_600;
 const QUALITY: u8 = 85;
 
-/// Size in pixels and amplitude of each layer of noise. As in a landscape with grass, finer details have less contrast, and a reduced
-/// copy needs about as many bytes for each pixel as the original.
+/// Size in pixels and amplitude of each layer of noise. As in a landscape with grass, finer details have less contrast,
+/// and a reduced copy needs about as many bytes for each pixel as the original.
 const BRIGHTNESS: [(u32, f32); 4] = [(128, 50.0), (24, 28.0), (6, 22.0), (2, 16.0)];
 const TINT: [(u32, f32); 2] = [(200, 30.0), (10, 8.0)];
 

@@ -1,4 +1,5 @@
-//! The load balancer in front of the shop: all people share its connections, and it reports an address for each of them.
+//! The load balancer in front of the shop: all people share its connections, and it reports an address for each of
+//! them.
 
 use std::cell::{Cell, RefCell};
 use std::net::SocketAddr;
@@ -38,8 +39,8 @@ impl Proxy {
         }
     }
 
-    /// Sends a request of the person with this number, who stays with one node. People are spread over 65,536 networks. `read` returns
-    /// `None` for an answer that a correct server does not give.
+    /// Sends a request of the person with this number, who stays with one node. People are spread over 65,536 networks.
+    /// `read` returns `None` for an answer that a correct server does not give.
     pub async fn send<T>(
         &self,
         person: u32,

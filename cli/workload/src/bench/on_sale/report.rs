@@ -20,7 +20,8 @@ pub struct Report {
     pub positions_passed: u64,
     /// People who began their turn; `None` below two.
     pub admitted_per_minute: Option<f64>,
-    /// The highest resident memory of each core node, each front and the benchmark's own process, before the ledger's verification.
+    /// The highest resident memory of each core node, each front and the benchmark's own process, before the ledger's
+    /// verification.
     pub core_memory_mib: Vec<u64>,
     pub front_memory_mib: Vec<u64>,
     pub generator_memory_mib: u64,

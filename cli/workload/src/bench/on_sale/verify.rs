@@ -12,11 +12,13 @@ use crate::bench::harness::{Error, draws, send};
 
 /// People who look for themselves in the draw's file. Each search reads all of it.
 const PROOFS: usize = 100;
-/// A sale that buyers have found sold out may have one available seat for this many sold ones, such as a wheelchair space.
+/// A sale that buyers have found sold out may have one available seat for this many sold ones, such as a wheelchair
+/// space.
 const LEFT_ONE_IN: u64 = 20;
 const PATIENCE: Duration = Duration::from_secs(120);
 
-/// Repeats the draw from its published file, and compares it with the positions that people were told. `queue` is sorted by them.
+/// Repeats the draw from its published file, and compares it with the positions that people were told. `queue` is
+/// sorted by them.
 pub async fn draw(sale: &Sale<'_>, people: u32, queue: &[Waiting]) -> Result<(), Error> {
     let mut core = Connection::new(sale.cluster.newest().http);
     let file = draws::verify_file(&mut core, &sale.event.id, people.into()).await?;
@@ -32,7 +34,8 @@ pub async fn draw(sale: &Sale<'_>, people: u32, queue: &[Waiting]) -> Result<(),
     Ok(())
 }
 
-/// Compares the replicas with each other and with the payment provider, as `usher verify` does, and with what the buyers have paid for.
+/// Compares the replicas with each other and with the payment provider, as `usher verify` does, and with what the
+/// buyers have paid for.
 pub async fn ledger(sale: &Sale<'_>) -> Result<(), Error> {
     let cluster = sale.cluster;
     let report = verify_nodes(&cluster.admin_addresses(), Some(cluster.provider.address), PATIENCE).await?;

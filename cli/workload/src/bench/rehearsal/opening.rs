@@ -1,4 +1,5 @@
-//! The opening of a sale in the copy. It waits for the crowd, so the pages state an estimate until the crowd has arrived.
+//! The opening of a sale in the copy. It waits for the crowd, so the pages state an estimate until the crowd has
+//! arrived.
 
 use std::time::{Duration, Instant};
 

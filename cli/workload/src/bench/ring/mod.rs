@@ -1,7 +1,8 @@
 //! `usher bench rush --ring`: the share of a sale that one reseller gets with many email addresses.
 //!
-//! The [`crowd`] signs in once. Each draw is a [`sale`] of its own, and the sales run side by side. The [`report`] averages them and
-//! compares them with the bounds. The node has no mail server, so no email is sent to the crowd's real domains.
+//! The [`crowd`] signs in once. Each draw is a [`sale`] of its own, and the sales run side by side. The [`report`]
+//! averages them and compares them with the bounds. The node has no mail server, so no email is sent to the crowd's
+//! real domains.
 //!
 //! The event has 300 general admission tickets at €50, a waiting room and a limit of four per person. All buyers join
 //! before the opening, and have a card of their own. Honest buyers want two tickets each: 200 fans at four large

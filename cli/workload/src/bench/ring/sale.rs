@@ -271,7 +271,8 @@ impl Sale {
         }
     }
 
-    /// Verifies the draw file, and counts each party's entries. The position of its first one is compared with the file.
+    /// Verifies the draw file, and counts each party's entries. The position of its first one is compared with the
+    /// file.
     async fn count_entries(&self, queue: &[Entry<'_>]) -> Result<Tallies, Error> {
         let connection = &mut Connection::new(self.node);
         let people = queue.len() as u64;
@@ -290,8 +291,8 @@ impl Sale {
         Ok(tallies)
     }
 
-    /// Verifies the addresses of the people for whom seats are left, and waits for their admission. Returns them with their numbers of
-    /// tickets. The last one takes what is left.
+    /// Verifies the addresses of the people for whom seats are left, and waits for their admission. Returns them with
+    /// their numbers of tickets. The last one takes what is left.
     async fn admit<'a>(&self, queue: &[Entry<'a>]) -> Result<Vec<(Entry<'a>, u8)>, Error> {
         let turns = queue.iter().scan(SEATS, |left, entry| {
             let count = u32::from(entry.account.party.tickets()).min(*left);

@@ -1,7 +1,7 @@
 //! `usher bench scale-out`: measures how shard nodes and fronts share the work, with real processes on this machine.
 //!
-//! All processes share this machine's CPU, so throughput cannot grow with their number. What is measured is the work of each node
-//! at a fixed load: if that halves, twice the machines carry twice the load.
+//! All processes share this machine's CPU, so throughput cannot grow with their number. What is measured is the work of
+//! each node at a fixed load: if that halves, twice the machines carry twice the load.
 
 mod client_process;
 mod connections;

@@ -1,4 +1,5 @@
-//! A person who wants a ticket at any price, and has an account with an email address, to which tickets can be transferred.
+//! A person who wants a ticket at any price, and has an account with an email address, to which tickets can be
+//! transferred.
 
 use std::net::SocketAddr;
 

@@ -1,7 +1,8 @@
 //! `usher bench rush --scalper`: what the rules of a sale leave of a reseller's profit.
 //!
-//! One person buys with many accounts and few cards, and transfers the tickets to fans at twice the price. A fan pays for a ticket that
-//! is theirs and shows its code; the other tickets are lost. The same sale is held four times, with other rules each time.
+//! One person buys with many accounts and few cards, and transfers the tickets to fans at twice the price. A fan pays
+//! for a ticket that is theirs and shows its code; the other tickets are lost. The same sale is held four times, with
+//! other rules each time.
 //!
 //! Selling files is not modelled. The card limit leaves the reseller two accounts per card, and the accounts have no
 //! email addresses, so the fraud review cannot tell them from couples, and lists none.

@@ -1,7 +1,7 @@
 //! `usher bench stadium`: measures one event on many shards, with real processes on this machine (ADR 0106).
 //!
-//! Like [`scale_out`](crate::bench::scale_out), it counts the work at a fixed load. Every sale has a cluster of its own, so that all of
-//! the cluster's commands belong to it.
+//! Like [`scale_out`](crate::bench::scale_out), it counts the work at a fixed load. Every sale has a cluster of its
+//! own, so that all of the cluster's commands belong to it.
 //!
 //! The event has 64 sections. Signed-in buyers take them in turn at a fixed rate, reserve two named seats, and pay with
 //! their own card. All commands of all 16 shards count, until 2 s after the last payment. Leaders cannot be divided
@@ -49,7 +49,8 @@ pub struct Options {
     /// Number of orders in each sale. A multiple of 64 fills all sections evenly.
     #[arg(long, default_value_t = 1_280, value_parser = clap::value_parser!(u32).range(1..=i64::from(ORDERS_MAX)))]
     orders: u32,
-    /// Number of people who use the promo code, which is good for a tenth of them. Each needs an open file (`ulimit -n`).
+    /// Number of people who use the promo code, which is good for a tenth of them. Each needs an open file
+    /// (`ulimit -n`).
     #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(10..=10_000))]
     people: u32,
     /// Print JSON instead of tables.

@@ -98,7 +98,8 @@ impl Sale {
         Buyer::new(self.targets[0], headers, &self.event.id).repeating()
     }
 
-    /// Adjacent seats that only this buyer asks for, if all buyers have the same `count`. Buyers take the sections in turn.
+    /// Adjacent seats that only this buyer asks for, if all buyers have the same `count`. Buyers take the sections in
+    /// turn.
     pub(super) fn seats(&self, number: u32, count: u32) -> ReserveRequest {
         let (section, first) = (number % SECTIONS, number / SECTIONS * count);
         let seats = GRID.seat_ids(&format!("S{section}"), first, count);

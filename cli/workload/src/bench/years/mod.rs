@@ -1,7 +1,9 @@
-//! `usher bench years`: the growth of a node's memory, files and costs with the number of events that have passed through it.
+//! `usher bench years`: the growth of a node's memory, files and costs with the number of events that have passed
+//! through it.
 //!
-//! Two processes take turns on one data directory. A [`stage`] is a node that also sells and archives events, by commands instead
-//! of requests. Then `usher start` runs there, and is measured without anything of the generator in it.
+//! Two processes take turns on one data directory. A [`stage`] is a node that also sells and archives events, by
+//! commands instead of requests. Then `usher start` runs there, and is measured without anything of the generator in
+//! it.
 //!
 //! The node has eight shards. Events are created over HTTP, and the newest 200 stay in memory. Each order has two seats
 //! and another buyer, without an account. With `--stadiums`, the one organizer creates 1,000 events of 70,000 seats

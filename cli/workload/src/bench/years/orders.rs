@@ -1,4 +1,5 @@
-//! Paid orders that are proposed to a running node in batches, with the commands that the API and the workers would propose.
+//! Paid orders that are proposed to a running node in batches, with the commands that the API and the workers would
+//! propose.
 
 use std::time::Instant;
 

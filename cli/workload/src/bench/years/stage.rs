@@ -1,4 +1,5 @@
-//! A node that sells a range of events, and has the oldest ones archived by its own worker. It has a process of its own.
+//! A node that sells a range of events, and has the oldest ones archived by its own worker. It has a process of its
+//! own.
 
 use std::collections::VecDeque;
 use std::net::SocketAddr;

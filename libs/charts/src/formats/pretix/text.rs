@@ -8,8 +8,8 @@ use serde_json::Value;
 
 use super::Position;
 
-/// A text without the space round it. An object stands for its members `text` and `position`. Everything else in objects and lists is skipped
-/// and takes no memory.
+/// A text without the space round it. An object stands for its members `text` and `position`. Everything else in
+/// objects and lists is skipped and takes no memory.
 #[derive(Default)]
 pub(super) struct Text {
     pub text: String,

@@ -1,4 +1,5 @@
-//! Chairs whose attributes have names that another program gave them: `data-row` with `data-column`, `seat-key`, or a JSON object.
+//! Chairs whose attributes have names that another program gave them: `data-row` with `data-column`, `seat-key`, or a
+//! JSON object.
 
 use std::collections::BTreeMap;
 

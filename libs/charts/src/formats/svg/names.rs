@@ -1,5 +1,5 @@
-//! Chairs of drawings without `data-seat`: by the names that a drawing program gives to elements, as in `seat-A-12`, or by the texts on
-//! the chairs.
+//! Chairs of drawings without `data-seat`: by the names that a drawing program gives to elements, as in `seat-A-12`, or
+//! by the texts on the chairs.
 
 use std::collections::HashMap;
 use std::rc::Rc;

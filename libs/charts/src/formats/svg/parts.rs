@@ -358,7 +358,8 @@ impl Drawn {
     }
 }
 
-/// Adds a text to the element that is being read. A title is what a browser shows beside the pointer: the name of a chair, often.
+/// Adds a text to the element that is being read. A title is what a browser shows beside the pointer: the name of a
+/// chair, often.
 fn say(text: &str, contexts: &mut [Context], drawn: &mut Drawn) {
     let Some(context) = contexts
         .last()

@@ -17,7 +17,8 @@ const POINTS_MAX: usize = 200;
 /// Shapes beside the chairs; the largest ones are kept.
 const SHAPES_MAX: usize = 1_000;
 
-/// The corners of an element in its own coordinates: four for anything round, one for a text or a copy. None for a group.
+/// The corners of an element in its own coordinates: four for anything round, one for a text or a copy. None for a
+/// group.
 pub(super) fn corners(element: &BytesStart<'_>) -> Result<Vec<(f64, f64)>, Fault> {
     let length = |name: &str| length(element, name);
     let around = |x: f64, y: f64, width: f64, height: f64| {

@@ -154,8 +154,8 @@ impl<'a> DaysPage<'a> {
         })
     }
 
-    /// The event with these days. Areas follow a day that is renamed, and extras for all days get the added ones. A removed day that an
-    /// area still includes returns to the form.
+    /// The event with these days. Areas follow a day that is renamed, and extras for all days get the added ones. A
+    /// removed day that an area still includes returns to the form.
     fn changed(&mut self, days: &[(Row, Day)]) -> Products {
         let (stored, mut after) = (&self.setup.products.days, self.setup.products.clone());
         after.days = days.iter().map(|(_, day)| day.clone()).collect();

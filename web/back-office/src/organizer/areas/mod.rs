@@ -1,6 +1,8 @@
-//! `/organizer/drafts/{id}/areas` and `/organizer/events/{id}/areas`: days, tickets without seats, and extras (ADR 0137).
+//! `/organizer/drafts/{id}/areas` and `/organizer/events/{id}/areas`: days, tickets without seats, and extras (ADR
+//! 0137).
 //!
-//! The query opens the form for the days or for one area. An area's kind is part of it, so that the form has only the fields of that kind.
+//! The query opens the form for the days or for one area. An area's kind is part of it, so that the form has only the
+//! fields of that kind.
 //!
 //! | module | contents |
 //! |---|---|

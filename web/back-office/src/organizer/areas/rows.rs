@@ -1,6 +1,7 @@
 //! Rows of a form that can be added and removed without scripts.
 //!
-//! The entry `rows` of the form's state lists their numbers. A stored row has its index as its number, also after earlier ones are removed.
+//! The entry `rows` of the form's state lists their numbers. A stored row has its index as its number, also after
+//! earlier ones are removed.
 
 use std::collections::BTreeSet;
 

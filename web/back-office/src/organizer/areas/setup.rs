@@ -175,8 +175,8 @@ impl Setup {
         }
     }
 
-    /// The time in a field; `None` if it is empty or refused. One that was not edited stays `stored`, with the seconds that the field
-    /// does not show.
+    /// The time in a field; `None` if it is empty or refused. One that was not edited stays `stored`, with the seconds
+    /// that the field does not show.
     pub fn read_time(
         &self,
         o: &OrganizerTexts,
@@ -205,8 +205,8 @@ impl Setup {
 
     /// Stores what differs in `after`, and leads to the overview. `None` means that the form has errors.
     ///
-    /// `locate` returns the form's field for a refusal, and a text if that of its cause does not fit. A draft is stored although it has
-    /// errors elsewhere, which its preview names.
+    /// `locate` returns the form's field for a refusal, and a text if that of its cause does not fit. A draft is stored
+    /// although it has errors elsewhere, which its preview names.
     pub async fn save(
         &self,
         visitor: &Visitor,

@@ -110,8 +110,9 @@ pub fn add_festival(language: Language, event: &mut Map<String, Value>, size: Fe
     products.write(event);
 }
 
-/// Moves the days of a draft so that the first one begins at the draft's start. They keep their hours, which were in `old_zone`, and
-/// the template's names follow them. Returns `None`, and changes nothing, if the draft lacks a valid start or day.
+/// Moves the days of a draft so that the first one begins at the draft's start. They keep their hours, which were in
+/// `old_zone`, and the template's names follow them. Returns `None`, and changes nothing, if the draft lacks a valid
+/// start or day.
 pub fn move_days(language: Language, event: &mut Map<String, Value>, old_zone: &str) -> Option<()> {
     let a = AreaSetupTexts::of(language);
     let about = |field: &str| event.get("about")?.get(field)?.as_str();
@@ -161,9 +162,10 @@ pub fn move_days(language: Language, event: &mut Map<String, Value>, old_zone: &
     Some(())
 }
 
-/// Moves a draft's sale periods, tier ends and entrance times as those of a published event move: they keep their local times,
-/// which were in `old_zone`, and follow a start that has moved to another day. A draft has sold nothing, so past times move too.
-/// `old_start` is the value of a field. The first day takes its place, so call this before [`move_days`].
+/// Moves a draft's sale periods, tier ends and entrance times as those of a published event move: they keep their local
+/// times, which were in `old_zone`, and follow a start that has moved to another day. A draft has sold nothing, so past
+/// times move too. `old_start` is the value of a field. The first day takes its place, so call this before
+/// [`move_days`].
 pub fn move_sale_times(event: &mut Map<String, Value>, old_start: &str, old_zone: &str) {
     let about = |field: &str| event.get("about")?.get(field)?.as_str();
     let zone_name = about("time_zone").unwrap_or_default();

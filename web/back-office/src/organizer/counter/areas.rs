@@ -56,7 +56,8 @@ impl Counter<'_> {
         })
     }
 
-    /// The places in each area's first tier that has them all. With an order whose tickets are `kept`, only those of extras.
+    /// The places in each area's first tier that has them all. With an order whose tickets are `kept`, only those of
+    /// extras.
     ///
     /// # Errors
     /// The message for the clerk.

@@ -1,4 +1,5 @@
-//! Cash at the counter: the amounts that customers are likely to hand over, and the notes and coins of their change. All in minor units.
+//! Cash at the counter: the amounts that customers are likely to hand over, and the notes and coins of their change.
+//! All in minor units.
 
 use locale::format::{decimals, price};
 use web::shop::Language;

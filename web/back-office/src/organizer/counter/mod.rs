@@ -1,7 +1,8 @@
 //! `/organizer/events/{id}/counter`: box office sales on one screen (ADR 0052).
 //!
-//! The proposed seats are an unpaid order, so that neither another till nor the shop can sell them meanwhile. Every request carries the
-//! whole form. The order is brought in line with it, and is paid only if its seats and its price are those that the page has shown.
+//! The proposed seats are an unpaid order, so that neither another till nor the shop can sell them meanwhile. Every
+//! request carries the whole form. The order is brought in line with it, and is paid only if its seats and its price
+//! are those that the page has shown.
 //!
 //! | module | contents |
 //! |---|---|

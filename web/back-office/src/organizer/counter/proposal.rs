@@ -1,7 +1,7 @@
 //! The unpaid order that holds the proposed seats.
 //!
-//! The hidden fields `held` and `held_for` are digests of the selection and of the customer for which it was opened. Another selection
-//! releases the seats. Another customer, another deadline or other extras keep them, in a new order.
+//! The hidden fields `held` and `held_for` are digests of the selection and of the customer for which it was opened.
+//! Another selection releases the seats. Another customer, another deadline or other extras keep them, in a new order.
 
 use api_types::client::calls;
 use api_types::office::OfficeRequest;
@@ -52,7 +52,8 @@ pub async fn release(caller: &Caller, order: &OrderView) -> Result<(), Failure> 
 }
 
 impl Counter<'_> {
-    /// The order for the form's selection and customer. `None` if there are no such seats; the form then has the reason.
+    /// The order for the form's selection and customer. `None` if there are no such seats; the form then has the
+    /// reason.
     pub(super) async fn propose(
         &mut self,
         shown: Option<OrderView>,

@@ -92,8 +92,8 @@ impl Counter<'_> {
         })
     }
 
-    /// Keeps the typed answers with their tickets in `order`. The hidden field `answered` has the area and the type of the tickets for
-    /// which they were typed. Seats do not count, because the counter proposes others with each change.
+    /// Keeps the typed answers with their tickets in `order`. The hidden field `answered` has the area and the type of
+    /// the tickets for which they were typed. Seats do not count, because the counter proposes others with each change.
     pub(super) fn keep_answers(&mut self, order: &OrderView) -> Result<(), Failure> {
         let owned = |name: Option<&str>| name.map(str::to_owned);
         let seats = order.seat_of_each_ticket();
@@ -182,7 +182,8 @@ impl Counter<'_> {
         Ok(())
     }
 
-    /// Refunds a whole sale from the clerk's till. If money has moved or a ticket was scanned since, this only leads to the order.
+    /// Refunds a whole sale from the clerk's till. If money has moved or a ticket was scanned since, this only leads to
+    /// the order.
     pub(super) async fn undo(&self, order: &OrderView) -> PageResult {
         let id = &order.order_id;
         let is_as_sold = order.money.as_ref().is_none_or(|money| {

@@ -78,8 +78,8 @@ impl Counter<'_> {
             .collect()
     }
 
-    /// The ticket type of each of the order's places: the first type unless another is chosen. `None` if more are chosen than there are
-    /// seats.
+    /// The ticket type of each of the order's places: the first type unless another is chosen. `None` if more are
+    /// chosen than there are seats.
     pub(super) fn types(&self, order: &OrderView) -> Option<Vec<String>> {
         let chosen = |(at, _)| vec![at; self.number(&type_field(at)).unwrap_or(0)];
         let mut outside: Vec<usize> = self.further_types(order).into_iter().flat_map(chosen).collect();

@@ -255,7 +255,8 @@ fn add_rows(blocks: &mut Vec<Block>, name: &str, rows: Vec<Row>) {
     }
 }
 
-/// The categories in their order. Each gets the next letter that is not the name of another one, because a price can mean both.
+/// The categories in their order. Each gets the next letter that is not the name of another one, because a price can
+/// mean both.
 fn categories(groups: &[Group]) -> Vec<Category> {
     let letters: Vec<char> = ('A'..='Z').collect();
     let mut categories: Vec<Category> = Vec::new();

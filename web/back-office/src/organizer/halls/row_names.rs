@@ -2,7 +2,8 @@
 
 const ROWS_MAX: usize = 200;
 
-/// The names of rows from `first` to `last`: letters, of which AA follows Z, or numbers. Empty if they do not belong together.
+/// The names of rows from `first` to `last`: letters, of which AA follows Z, or numbers. Empty if they do not belong
+/// together.
 pub fn row_names(first: &str, last: &str, without_i: bool) -> Vec<String> {
     let last = if last.is_empty() { first } else { last };
     let (first, last) = (first.to_uppercase(), last.to_uppercase());

@@ -1,5 +1,5 @@
-//! `/organizer/halls/plan` and `/organizer/drafts/{id}/hall`: a hall plan from a file. Its faults are shown at their places in the
-//! hall.
+//! `/organizer/halls/plan` and `/organizer/drafts/{id}/hall`: a hall plan from a file. Its faults are shown at their
+//! places in the hall.
 
 use api::bodies::BodyRule;
 use api_types::client::calls;

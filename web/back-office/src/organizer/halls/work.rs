@@ -1,5 +1,5 @@
-//! `/organizer/halls/check` and `/organizer/halls/save`: the editor sends the hall that is being drawn as a file in a form, and gets
-//! an answer in JSON. The API alone validates a plan.
+//! `/organizer/halls/check` and `/organizer/halls/save`: the editor sends the hall that is being drawn as a file in a
+//! form, and gets an answer in JSON. The API alone validates a plan.
 
 use api::bodies::BodyRule;
 use api_types::client::calls;

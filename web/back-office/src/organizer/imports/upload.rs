@@ -1,4 +1,5 @@
-//! A form with a list. The file travels in a hidden field, so no node stores it and any node can answer the next request.
+//! A form with a list. The file travels in a hidden field, so no node stores it and any node can answer the next
+//! request.
 
 use api::bodies::BodyRule;
 use api_types::imports::ImportQuery;
@@ -71,7 +72,8 @@ pub fn forget_file(input: &mut FormState) {
     }
 }
 
-/// The corrections in the fields of `mapping.html`. Another sheet or header discards those that were made for the previous one.
+/// The corrections in the fields of `mapping.html`. Another sheet or header discards those that were made for the
+/// previous one.
 pub fn corrections(input: &FormState) -> ImportQuery {
     let mut query = ImportQuery {
         check: true,

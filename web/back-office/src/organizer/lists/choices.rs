@@ -98,7 +98,8 @@ pub fn places(l: &ListTexts, event: &EventView, input: &mut FormState) -> Vec<Se
 
 /// The other dates of the event's production, the earliest first.
 ///
-/// Series of earlier releases have only their title in common. So the title also counts if either event was never combined with another.
+/// Series of earlier releases have only their title in common. So the title also counts if either event was never
+/// combined with another.
 async fn other_dates(caller: &Caller, event: &EventView) -> Result<Vec<EventSummary>, Refusal> {
     let mut dates = all_dates::dates(caller, event).await?;
     dates.retain(|it| it.event_id != event.event_id);

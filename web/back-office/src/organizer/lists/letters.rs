@@ -1,4 +1,5 @@
-//! `/organizer/events/{id}/letters`: announcements to ticket holders, with a preview before sending and the progress afterwards.
+//! `/organizer/events/{id}/letters`: announcements to ticket holders, with a preview before sending and the progress
+//! afterwards.
 
 use api_types::client::calls;
 use api_types::letters::{LetterView, LettersQuery, NewLetter, NewLetterQuery};
@@ -34,7 +35,8 @@ struct LettersPage {
     mailbox: &'static str,
     input: FormState,
     selects: Vec<Select>,
-    /// The day as the form has named it. The API refuses one that the event no longer has, so the letter never goes to all days instead.
+    /// The day as the form has named it. The API refuses one that the event no longer has, so the letter never goes to
+    /// all days instead.
     day: Option<String>,
     dates: Dates,
     /// Idempotency key of the letter.

@@ -1,5 +1,5 @@
-//! `/organizer/events/{id}/sources`: sales by source and by promo code, and the tracking links of the house. `/tour/sources`
-//! adds up the sources of all nights instead.
+//! `/organizer/events/{id}/sources`: sales by source and by promo code, and the tracking links of the house.
+//! `/tour/sources` adds up the sources of all nights instead.
 
 use api_types::client::calls;
 use api_types::houses::TrackingLinksChange;

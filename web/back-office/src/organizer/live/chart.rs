@@ -1,6 +1,7 @@
 //! The drawing of the sales since the opening of an event or a phase, with the span in which it will sell out.
 //!
-//! Positions are percentages of the drawing, from its top left corner. The paths are stretched to its size, and the labels are not.
+//! Positions are percentages of the drawing, from its top left corner. The paths are stretched to its size, and the
+//! labels are not.
 
 use std::fmt::Write;
 

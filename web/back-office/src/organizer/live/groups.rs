@@ -68,8 +68,8 @@ pub struct Request<'a> {
 }
 
 impl Request<'_> {
-    /// Keeps a browser without scripts from reloading the page while its user types or corrects a form. Returns the address that does
-    /// so, if the page still reloads.
+    /// Keeps a browser without scripts from reloading the page while its user types or corrects a form. Returns the
+    /// address that does so, if the page still reloads.
     pub fn keep_typed_text(&self, frame: &mut Frame) -> Option<String> {
         if self.query.typing || self.input.faults() > 0 {
             frame.refresh = None;
@@ -79,7 +79,8 @@ impl Request<'_> {
 }
 
 impl Groups {
-    /// `None` if the waiting room has no groups, and if this request leaves them out. `phase` is the name of a sale phase.
+    /// `None` if the waiting room has no groups, and if this request leaves them out. `phase` is the name of a sale
+    /// phase.
     pub async fn read(request: &Request<'_>, room: &str, phase: Option<&str>) -> Result<Option<Self>, Failure> {
         let (language, query) = (request.visitor.language, request.query);
         if query.refresh && !query.slow {

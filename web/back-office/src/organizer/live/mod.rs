@@ -1,7 +1,7 @@
 //! `/organizer/events/{id}/live`: an event's first page, with figures that are at most a second old.
 //!
-//! The page's script asks for the page again and again and replaces the parts that have changed, so every number is written in
-//! one place. Without scripts, browsers load the page again.
+//! The page's script asks for the page again and again and replaces the parts that have changed, so every number is
+//! written in one place. Without scripts, browsers load the page again.
 //!
 //! | module | contents |
 //! |---|---|

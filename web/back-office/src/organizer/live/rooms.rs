@@ -28,7 +28,8 @@ pub fn has_own_room(live: &LiveSale) -> bool {
     live.queue.is_some() && live.phase_queues.iter().all(|it| it.ends_at.is_some())
 }
 
-/// Whether a phase was added since a form with this `room` was shown, so that its waiting room no longer admits the buyers.
+/// Whether a phase was added since a form with this `room` was shown, so that its waiting room no longer admits the
+/// buyers.
 pub fn is_outdated(live: &LiveSale, room: &str) -> bool {
     room != AFTER_PHASES && !live.phase_queues.is_empty()
 }

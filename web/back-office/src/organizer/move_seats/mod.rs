@@ -1,7 +1,8 @@
-//! `/organizer/orders/{id}/move`: the box office gives tickets other seats, on the same map and list on which buyers choose.
+//! `/organizer/orders/{id}/move`: the box office gives tickets other seats, on the same map and list on which buyers
+//! choose.
 //!
-//! The address names the tickets. The chosen seats come back with their price, and a button decides who pays a difference. In an
-//! exchange, the address also names the date and the ticket types.
+//! The address names the tickets. The chosen seats come back with their price, and a button decides who pays a
+//! difference. In an exchange, the address also names the date and the ticket types.
 
 mod difference;
 mod exchange;
@@ -213,7 +214,8 @@ impl Moving {
         }))
     }
 
-    /// Shows the difference for these seats, or carries out the clerk's decision about it. A refusal leads back to the map.
+    /// Shows the difference for these seats, or carries out the clerk's decision about it. A refusal leads back to the
+    /// map.
     async fn respond(&self, visitor: &Visitor, choice: &Choice, decision: Option<Decision>) -> PageResult {
         let (status, error) = match self.request(choice) {
             None => {

@@ -1,5 +1,5 @@
-//! General admission in the first step: a capacity and its prices. It becomes a standing section, or with an early-bird price an area
-//! with two tiers.
+//! General admission in the first step: a capacity and its prices. It becomes a standing section, or with an early-bird
+//! price an area with two tiers.
 
 use std::collections::BTreeMap;
 
@@ -57,7 +57,8 @@ fn amount(o: &OrganizerTexts, input: &mut FormState, field: &str) -> Option<u64>
 }
 
 impl Admission {
-    /// `None` without a valid capacity and price. A draft cannot store only one of them, so either both are required or none.
+    /// `None` without a valid capacity and price. A draft cannot store only one of them, so either both are required or
+    /// none.
     pub fn read(language: Language, input: &mut FormState, schedule: &Schedule, is_required: bool) -> Option<Self> {
         let o = OrganizerTexts::of(language);
         if is_required || input.has_any(&["capacity", "price", "reduced", "early"]) {

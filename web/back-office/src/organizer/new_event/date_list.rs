@@ -10,8 +10,8 @@
 //! | `removed-DAY` | the day is left out, also if the rule drops it and has it again later |
 //! | `added-N-day`, `added-N-time` | a date beside the rule |
 //!
-//! Each start is a day and a time by the clock at the venue, never a distance from another start. So dates keep their local time when
-//! the clocks change.
+//! Each start is a day and a time by the clock at the venue, never a distance from another start. So dates keep their
+//! local time when the clocks change.
 
 use std::collections::BTreeSet;
 
@@ -209,7 +209,8 @@ impl DateList {
     }
 }
 
-/// The starts of all dates, in their order. Errors are noted at their fields. Unless the step `is_finished`, there can be none.
+/// The starts of all dates, in their order. Errors are noted at their fields. Unless the step `is_finished`, there can
+/// be none.
 pub fn read(visitor: &Visitor, input: &mut FormState, zone: &TimeZone, is_finished: bool) -> BTreeSet<Timestamp> {
     let (language, now) = (visitor.language, visitor.shop.now());
     let (o, n) = (OrganizerTexts::of(language), NewEventTexts::of(language));

@@ -8,8 +8,8 @@
 //! | `admission` | capacity and prices of general admission |
 //! | `summary` | the column beside the form |
 //!
-//! The page has the fields of all kinds, and its stylesheet hides those of the others. So changing the kind keeps the input, also without
-//! scripts.
+//! The page has the fields of all kinds, and its stylesheet hides those of the others. So changing the kind keeps the
+//! input, also without scripts.
 
 mod admission;
 mod date_list;
@@ -144,8 +144,8 @@ impl NewEventPage {
         })
     }
 
-    /// A draft with several dates leads to its details instead. After Back, browsers restore the rule of this form without its
-    /// exceptions and added rows, so sending it would undo those.
+    /// A draft with several dates leads to its details instead. After Back, browsers restore the rule of this form
+    /// without its exceptions and added rows, so sending it would undo those.
     async fn read_created(&self, caller: &Caller) -> Result<&'static str, Failure> {
         if preview::exists(caller, &self.event_id).await? {
             return Ok(self.n.has_event);
@@ -160,8 +160,8 @@ impl NewEventPage {
         }
     }
 
-    /// Stores the draft, and returns the path of its `next_page`, or else that of the list of drafts. `None` means that this page has a
-    /// message.
+    /// Stores the draft, and returns the path of its `next_page`, or else that of the list of drafts. `None` means that
+    /// this page has a message.
     async fn store(
         &mut self,
         visitor: &Visitor,
@@ -190,7 +190,8 @@ impl NewEventPage {
         Ok(stored.map(|draft| next_page.map_or("/organizer?list=drafts".to_owned(), |it| draft.path(it))))
     }
 
-    /// Replaces the draft that this form has created before. `None` if it was edited since: sending the form once more replaces it too.
+    /// Replaces the draft that this form has created before. `None` if it was edited since: sending the form once more
+    /// replaces it too.
     async fn replace(&mut self, visitor: &Visitor, mut event: Map<String, Value>) -> Result<Option<Draft>, Failure> {
         let caller = visitor.person()?;
         let mut draft = Draft::read(caller, &self.draft_id).await?;

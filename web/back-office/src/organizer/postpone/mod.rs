@@ -1,7 +1,7 @@
 //! `/organizer/events/{id}/postpone`: a new date for an event, with a preview of each time that moves.
 //!
-//! The form returns the times that it has shown. The API refuses a postponement with another result, and the page then shows the new
-//! preview.
+//! The form returns the times that it has shown. The API refuses a postponement with another result, and the page then
+//! shows the new preview.
 
 mod preview;
 
@@ -87,7 +87,8 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     Ok(private_html_with(status, &page))
 }
 
-/// Each field `time` has the id of a time and its result, and for an optional one also the result if its box is checked.
+/// Each field `time` has the id of a time and its result, and for an optional one also the result if its box is
+/// checked.
 fn read_request(form: &Form, start: Timestamp) -> PostponeRequest {
     let mut request = PostponeRequest {
         starts_at: text::time(start),

@@ -213,7 +213,8 @@ pub fn usual_day(event: &EventView, now: Timestamp) -> String {
     day_of(event, &text::time(starts_at.unwrap_or(latest).clamp(now, latest)))
 }
 
-/// The end of the day in the field `until`. A day after the event is a typing error, and a reservation cannot be shortened.
+/// The end of the day in the field `until`. A day after the event is a typing error, and a reservation cannot be
+/// shortened.
 pub fn until(visitor: &Visitor, event: &EventView, input: &mut FormState) -> String {
     let until = end_of(event, input.text("until"));
     let last = event.about.ends_at.as_ref().or(event.about.starts_at.as_ref());

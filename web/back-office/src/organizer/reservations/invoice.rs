@@ -1,4 +1,5 @@
-//! `/organizer/orders/{id}/invoice`: the form for a pro forma invoice. `reservation.pdf` is the invoice or the confirmation.
+//! `/organizer/orders/{id}/invoice`: the form for a pro forma invoice. `reservation.pdf` is the invoice or the
+//! confirmation.
 
 use api_types::client::calls;
 use api_types::events::EventView;
@@ -101,7 +102,8 @@ impl InvoicePage {
         })
     }
 
-    /// The hint at the bank details. It quotes the profile's if they differ, because the latest invoice can name a closed account.
+    /// The hint at the bank details. It quotes the profile's if they differ, because the latest invoice can name a
+    /// closed account.
     fn bank_hint(&self) -> String {
         if self.house_bank.is_empty() || self.input.text("bank_details") == self.house_bank {
             return self.g.bank_details_more.to_owned();
@@ -193,7 +195,8 @@ pub async fn pdf(visitor: &Visitor, Id(id): Id, Params(query): Params<FileQuery>
     Ok(download("application/pdf", disposition, file))
 }
 
-/// A transfer on the due date has to arrive before the reservation ends. The customer keeps at least half of the remaining time.
+/// A transfer on the due date has to arrive before the reservation ends. The customer keeps at least half of the
+/// remaining time.
 pub fn proposed_due(now: Timestamp, until: Timestamp) -> Timestamp {
     Timestamp(until.0 - TRANSFER_MS.min(until.0.saturating_sub(now.0) / 2))
 }

@@ -16,8 +16,9 @@ pub async fn to_successor(visitor: &Visitor, id: &str, failure: Failure) -> Page
     Ok(to_order(&successor(visitor, id, failure).await?))
 }
 
-/// As [`to_successor`], for a form of `page` that has failed. If the successor is unpaid and at the event in the field `event_before`,
-/// the browser sends the form there, where it is merged. At another event, its fields can have another meaning.
+/// As [`to_successor`], for a form of `page` that has failed. If the successor is unpaid and at the event in the field
+/// `event_before`, the browser sends the form there, where it is merged. At another event, its fields can have another
+/// meaning.
 pub async fn form_to_successor(
     visitor: &Visitor,
     (id, page): (&str, &str),

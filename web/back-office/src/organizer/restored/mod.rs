@@ -1,5 +1,5 @@
-//! `/organizer/restore`: a restored shop. While it is closed, this is also the home page of its admins. Afterwards, the page has only
-//! the decisions that are still open.
+//! `/organizer/restore`: a restored shop. While it is closed, this is also the home page of its admins. Afterwards, the
+//! page has only the decisions that are still open.
 //!
 //! | module | contents |
 //! |---|---|

@@ -1,6 +1,7 @@
 //! `/organizer/events/{id}/seats`: choosing seats on the map or as rows of text, and blocking or releasing them.
 //!
-//! The address of the second step names the seats, so it can be opened again, and the other pages of the box office take them from it.
+//! The address of the second step names the seats, so it can be opened again, and the other pages of the box office
+//! take them from it.
 
 use api_types::client::calls;
 use api_types::events::EventView;

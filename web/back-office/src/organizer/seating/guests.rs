@@ -1,7 +1,8 @@
-//! `/organizer/events/{id}/guests`: complimentary tickets for a list of names, pasted or from a file. Guests with an email address get
-//! their ticket by email.
+//! `/organizer/events/{id}/guests`: complimentary tickets for a list of names, pasted or from a file. Guests with an
+//! email address get their ticket by email.
 //!
-//! The first step shows who gets which seat, and the second gives the tickets away. Pressing its button twice gives nothing twice.
+//! The first step shows who gets which seat, and the second gives the tickets away. Pressing its button twice gives
+//! nothing twice.
 
 use api::bodies::BodyRule;
 use api_types::batches::{GuestListRequest, GuestOrderResult, GuestRequest, ItemStatus};

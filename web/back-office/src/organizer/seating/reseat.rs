@@ -1,7 +1,7 @@
 //! `/organizer/events/{id}/reseat`: other seats for all holders in rows that are no longer used.
 //!
-//! Nothing is kept between the steps. Each order that still has one of the seats is on the page, with a new proposal; so it can be opened again
-//! after a crash, and pressing the button twice moves no order twice (ADR 0060).
+//! Nothing is kept between the steps. Each order that still has one of the seats is on the page, with a new proposal;
+//! so it can be opened again after a crash, and pressing the button twice moves no order twice (ADR 0060).
 
 use std::collections::BTreeMap;
 

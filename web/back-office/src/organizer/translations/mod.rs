@@ -1,7 +1,8 @@
-//! `/organizer/drafts/{id}/translations`, `/organizer/events/{id}/translations` and `/organizer/house/translations`: all texts for buyers
-//! in one language at a time.
+//! `/organizer/drafts/{id}/translations`, `/organizer/events/{id}/translations` and `/organizer/house/translations`:
+//! all texts for buyers in one language at a time.
 //!
-//! The form carries the wording of each original. If that changes meanwhile, its translation can still be saved as an outdated one.
+//! The form carries the wording of each original. If that changes meanwhile, its translation can still be saved as an
+//! outdated one.
 
 mod notice;
 mod originals;

@@ -249,7 +249,8 @@ async fn resend(caller: &Caller, id: &str, form: &Form) -> Result<String, Refusa
 async fn await_attempt(caller: &Caller, id: &str, awaited: &DetailQuery) -> String {
     for _ in 0..RESULT_POLLS {
         tokio::time::sleep(RESULT_POLL_INTERVAL).await;
-        // The message is queued, so a refusal must not repeat the form. The next page reads the log again, and reports it.
+        // The message is queued, so a refusal must not repeat the form. The next page reads the log again, and reports
+        // it.
         let log = read_log(caller, id).await;
         if !log.is_ok_and(|log| awaited.attempt(&log).is_none()) {
             break;

@@ -32,7 +32,8 @@ pub fn effective(filter: &[String]) -> Vec<&str> {
     }
 }
 
-/// The filter for a selection; `None` if nothing is selected. The default types give the empty filter, which follows later releases.
+/// The filter for a selection; `None` if nothing is selected. The default types give the empty filter, which follows
+/// later releases.
 pub fn filter<'a>(selected: impl Iterator<Item = &'a str>) -> Option<Vec<String>> {
     let selected: Vec<&str> = selected.collect();
     let is_default = selected.len() == DEFAULT_TYPES.len() && DEFAULT_TYPES.iter().all(|name| selected.contains(name));

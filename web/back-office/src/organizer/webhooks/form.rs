@@ -158,7 +158,8 @@ pub async fn save(visitor: &Visitor, form: Form, Path(id): Path<String>) -> Page
     }
 }
 
-/// Shows the form again with its input. `refusal` is `None` if no type was selected, which the API would take for the default types.
+/// Shows the form again with its input. `refusal` is `None` if no type was selected, which the API would take for the
+/// default types.
 async fn refused(visitor: &Visitor, id: Option<&str>, form: &Form, refusal: Option<Refusal>) -> PageResult {
     let types: Vec<&str> = form.all("types").collect();
     let mut page = FormPage::read(visitor, id, FormState::of(form), &types).await?;

@@ -91,7 +91,8 @@ impl Summary {
     }
 }
 
-/// The number of facts after the webhook's cursor. A feed that cannot be read must not hide the page on which a webhook is repaired.
+/// The number of facts after the webhook's cursor. A feed that cannot be read must not hide the page on which a webhook
+/// is repaired.
 async fn backlog(caller: &Caller, language: Language, webhook: &SubscriptionView) -> String {
     let w = WebhookTexts::of(language);
     let query = FactsQuery {

@@ -108,7 +108,8 @@ impl Products {
         Self { cards }
     }
 
-    /// The extras, followed by the donations. `more` labels the fold with the number of its extras. Chosen ones are never folded.
+    /// The extras, followed by the donations. `more` labels the fold with the number of its extras. Chosen ones are
+    /// never folded.
     pub(super) fn of_extras(all: Vec<Product>, more: impl Fn(usize) -> String) -> Self {
         let (mut open, mut folded, mut donations) = (Vec::new(), Vec::new(), Vec::new());
         for product in all {

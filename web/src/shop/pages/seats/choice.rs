@@ -146,7 +146,8 @@ impl Choice {
         choice
     }
 
-    /// Chooses the quantities of an order that has ended. Its seats may be taken by now, and their extras have a step of their own.
+    /// Chooses the quantities of an order that has ended. Its seats may be taken by now, and their extras have a step
+    /// of their own.
     pub fn add_entries(&mut self, event: &EventView, entries: &Entries) {
         for (place, kind, count) in &entries.lines {
             let is_standing = event.sections.iter().any(|it| it.name == *place);

@@ -9,8 +9,8 @@ fn has(seat: &SeatView, feature: Feature) -> bool {
     place.is_some_and(|place| place.features.iter().any(|known| known == feature.name()))
 }
 
-/// The name of each ticket's type: one companion for each wheelchair place, on the seats for companions first. `None` if the event has
-/// no such type, or if there is no companion.
+/// The name of each ticket's type: one companion for each wheelchair place, on the seats for companions first. `None`
+/// if the event has no such type, or if there is no companion.
 pub fn types<'a>(known: &'a [TicketTypeView], seats: &[SeatView]) -> Option<Vec<&'a str>> {
     let ordinary = known.first()?;
     let companion = known.iter().find(|known| known.companion && !known.retired)?;

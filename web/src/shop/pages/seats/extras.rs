@@ -1,8 +1,8 @@
-//! `/e/{event}/extras`: extras and donations, as a step after seats are held, or as an order of their own. At a festival, the step
-//! follows only if an extra was refused.
+//! `/e/{event}/extras`: extras and donations, as a step after seats are held, or as an order of their own. At a
+//! festival, the step follows only if an extra was refused.
 //!
-//! In the step, the form repeats the held tickets and replaces their order. A refusal leaves that order as it is, and a repeated form gets
-//! the same new order.
+//! In the step, the form repeats the held tickets and replaces their order. A refusal leaves that order as it is, and a
+//! repeated form gets the same new order.
 
 use api_types::client::calls;
 use api_types::events::{Area, EventView, SaleState};
@@ -127,7 +127,8 @@ impl SeatsRequest<'_> {
         Ok(self.quantities_page(&event, heading, form))
     }
 
-    /// The browser's promo code, if it names a chosen extra. A code that the buyer has removed from the tickets comes back only then.
+    /// The browser's promo code, if it names a chosen extra. A code that the buyer has removed from the tickets comes
+    /// back only then.
     pub(super) async fn code_for_extras(&self, event: &EventView, choice: &Choice) -> Result<Option<String>, Refusal> {
         let offer = Offer::known(self.visitor, self.headers, self.event).await?;
         let is_chosen = |area: &Area| {

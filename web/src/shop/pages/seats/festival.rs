@@ -1,7 +1,7 @@
 //! The one page of a festival, or of any event that has areas and no numbered seats.
 //!
-//! A visitor who can reserve now gets steppers and a running total, both at `/e/{event}` and at `/e/{event}/seats`. For all others, the
-//! event's page shows the same lists without quantities, beside its usual button.
+//! A visitor who can reserve now gets steppers and a running total, both at `/e/{event}` and at `/e/{event}/seats`. For
+//! all others, the event's page shows the same lists without quantities, beside its usual button.
 
 use std::sync::Arc;
 

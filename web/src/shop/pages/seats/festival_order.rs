@@ -1,7 +1,8 @@
 //! Reservation of the tickets and extras that a buyer has chosen together.
 //!
-//! Usually one request reserves everything. If it is refused, further ones leave out the refused extras, so that a sold-out extra costs
-//! the buyer nothing else. The page for extras then explains the first refusal, and names what is missing.
+//! Usually one request reserves everything. If it is refused, further ones leave out the refused extras, so that a
+//! sold-out extra costs the buyer nothing else. The page for extras then explains the first refusal, and names what is
+//! missing.
 
 use api_types::events::EventView;
 use api_types::orders::OrderView;
@@ -63,7 +64,8 @@ impl SeatsRequest<'_> {
         let missing = missing.filter(|(section, count)| rest.standing.get(*section) != Some(count));
         let missing = missing.map(|(section, count)| counted_name(&event, section, (*count).into()));
         let missing = Vec::from_iter(missing).join(", ");
-        // The page shows what is reserved. Only an extra that has a new price stays chosen, so that the page can offer it.
+        // The page shows what is reserved. Only an extra that has a new price stays chosen, so that the page can offer
+        // it.
         if let Some(section) = refusal.text("section")
             && let Some(count) = choice.standing.get(section)
             && refusal.members.contains_key("next_tier")
@@ -101,8 +103,8 @@ fn without_extras(choice: &Choice, event: &EventView) -> Choice {
     tickets
 }
 
-/// The next choice to try: the refused extra has its `held` quantity again, or all extras do if the refusal names none. `None` if that
-/// changes nothing.
+/// The next choice to try: the refused extra has its `held` quantity again, or all extras do if the refusal names none.
+/// `None` if that changes nothing.
 fn without_refused(choice: &Choice, held: &Choice, event: &EventView, refusal: &Refusal) -> Option<Choice> {
     let named = refusal.text("area").or_else(|| refusal.text("section"));
     let named = named.map(|it| product_name(event, it));

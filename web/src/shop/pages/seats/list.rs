@@ -1,7 +1,7 @@
 //! The list of sections, rows and free seats.
 //!
-//! A page with 70,000 seats would have 10 MB. Small halls are listed completely; in larger ones a section is opened by a
-//! link.
+//! A page with 70,000 seats would have 10 MB. Small halls are listed completely; in larger ones a section is opened by
+//! a link.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -70,8 +70,8 @@ pub struct FreeSeat {
     /// Letter of the price zone, and price in minor units. Only for seats outside the list.
     pub letter: &'static str,
     pub amount: u64,
-    /// Number of seats directly before it that cannot be bought. Wide screens show them as empty places, so that the list
-    /// looks like the hall.
+    /// Number of seats directly before it that cannot be bought. Wide screens show them as empty places, so that the
+    /// list looks like the hall.
     pub gone_before: usize,
     /// Whether something is between this seat and the free one before it.
     pub has_gap: bool,

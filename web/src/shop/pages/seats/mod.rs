@@ -1,5 +1,5 @@
-//! `/e/{event}/seats`: choosing seats. `Find seats for me` and the list of all seats are two complete ways to do it. Tickets
-//! without numbered seats are chosen by quantity.
+//! `/e/{event}/seats`: choosing seats. `Find seats for me` and the list of all seats are two complete ways to do it.
+//! Tickets without numbered seats are chosen by quantity.
 //!
 //! The chosen seats become an order. Choosing again changes that order, as long as it is not paid ([`current_order`]).
 
@@ -134,8 +134,8 @@ fn with_extras(mut wanted: ReserveRequest, event: &EventView, earlier: Option<&O
     wanted
 }
 
-/// The idempotency key of a reservation. It depends on the choice and on the order that it changes, because a page can be sent
-/// again with another choice.
+/// The idempotency key of a reservation. It depends on the choice and on the order that it changes, because a page can
+/// be sent again with another choice.
 ///
 /// The hashed text never changes: during an upgrade, a form can be repeated at a node of another release.
 fn request_key(form: &Form, choice: &ReserveRequest, earlier: Option<&OrderView>) -> String {
@@ -303,7 +303,8 @@ impl<'a> SeatsRequest<'a> {
         Ok(Box::pin(self.complete(form, event, &body, order, attempt)).await)
     }
 
-    /// The visitor's unpaid order for this event that another browser has reserved. A reservation of the box office is not given up unasked.
+    /// The visitor's unpaid order for this event that another browser has reserved. A reservation of the box office is
+    /// not given up unasked.
     async fn held_elsewhere(&self, caller: &Caller) -> Result<Option<OrderView>, Refusal> {
         let known = caller.send(calls::orders_list().query(&LONGEST_PAGE)).await;
         // Without the list, the refusal itself says that reserved tickets count.
@@ -318,7 +319,8 @@ impl<'a> SeatsRequest<'a> {
         Ok(None)
     }
 
-    /// The page of the seats that the visitor still has, if the shop was to find others, or has reserved them once more.
+    /// The page of the seats that the visitor still has, if the shop was to find others, or has reserved them once
+    /// more.
     fn still_held(&self, form: &Form, refusal: &Refusal, earlier: Option<OrderView>) -> Option<Response> {
         let earlier = earlier.filter(|_| !refusal.is_temporary())?;
         let again = refusal.text("order_id");

@@ -173,7 +173,8 @@ impl Heading {
 }
 
 impl SeatsRequest<'_> {
-    /// Renders the page. The seats of the visitor's unpaid order are chosen already, unless the visitor has chosen others.
+    /// Renders the page. The seats of the visitor's unpaid order are chosen already, unless the visitor has chosen
+    /// others.
     pub async fn page(&self, mut choice: Choice, mut about: About) -> PageResult {
         let (shop, language) = (&self.visitor.shop, self.visitor.language);
         let mut event = self.event().await?;
@@ -362,8 +363,8 @@ impl SeatsRequest<'_> {
         }))
     }
 
-    /// Ids of the seats of the visitor's order that another order can contain too. With a waiting room, seats that are given back
-    /// are free for others first.
+    /// Ids of the seats of the visitor's order that another order can contain too. With a waiting room, seats that are
+    /// given back are free for others first.
     fn exchangeable(&self, event: &EventView, order: Option<&OrderView>) -> Vec<String> {
         let order = order.filter(|_| !event.needs_admission());
         let seats = order.into_iter().flat_map(|order| &order.seats);
@@ -392,7 +393,8 @@ impl SeatsRequest<'_> {
     }
 }
 
-/// Leaves only what a phase with this ceiling can sell. The visitor can replace the seats of their `order` within their sections.
+/// Leaves only what a phase with this ceiling can sell. The visitor can replace the seats of their `order` within their
+/// sections.
 pub(super) fn limit_to_share(event: &mut EventView, map: &mut SeatMap, percent: u8, order: Option<&OrderView>) {
     // The share of an area applies to its days, which the refusal explains.
     for section in event.sections.iter_mut().filter(|it| it.area.is_none()) {

@@ -1,4 +1,5 @@
-//! Tickets without numbered seats, and extras, as buyers see them: description, days, price tiers, and a quantity for each ticket type.
+//! Tickets without numbered seats, and extras, as buyers see them: description, days, price tiers, and a quantity for
+//! each ticket type.
 //!
 //! A quantity's field names the tier whose price the page shows, so a buyer never gets another price without seeing it.
 
@@ -34,7 +35,8 @@ pub struct Listing<'a> {
     pub unlocked: &'a [String],
     /// `None` for a list without quantities.
     pub choice: Option<&'a Choice>,
-    /// The order that the choice replaces. Its places keep their tier, unless an earlier one is cheaper and has enough places.
+    /// The order that the choice replaces. Its places keep their tier, unless an earlier one is cheaper and has enough
+    /// places.
     pub held: Option<&'a OrderView>,
     /// Address of the page.
     pub page: &'a str,
@@ -56,8 +58,8 @@ impl<'a> Listing<'a> {
         Products::new(self.tickets_on_offer(false))
     }
 
-    /// The ticket areas, with those for a single day last. Without numbered seats, the other standing sections come first. A visitor who
-    /// `lacks_turn` in the waiting room gets only the areas that their promo code unlocks.
+    /// The ticket areas, with those for a single day last. Without numbered seats, the other standing sections come
+    /// first. A visitor who `lacks_turn` in the waiting room gets only the areas that their promo code unlocks.
     pub(super) fn tickets_on_offer(self, lacks_turn: bool) -> Vec<Product> {
         if lacks_turn {
             return self.areas(|it| !it.is_extra() && it.audience == Audience::Code);
@@ -400,7 +402,8 @@ impl<'a> Listing<'a> {
     }
 }
 
-/// Takes a refused tier out of the choice for this quantity. A view can be older than the refusal, and would offer that tier again.
+/// Takes a refused tier out of the choice for this quantity. A view can be older than the refusal, and would offer that
+/// tier again.
 pub fn apply_refusal(event: &mut EventView, choice: &Choice, held: Option<&OrderView>, refusal: &Refusal) {
     let name = refusal.text("section");
     let refused = event.sections.iter_mut().find(|it| Some(&*it.name) == name);

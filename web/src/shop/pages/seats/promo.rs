@@ -14,7 +14,8 @@ pub struct Promo {
     /// Ids of the seats that the code unlocks, as a JSON array for the map.
     pub seats: String,
     pub tickets_max: u64,
-    /// Replaces the total if more than `tickets_max` seats are selected, because not all of them get the displayed price.
+    /// Replaces the total if more than `tickets_max` seats are selected, because not all of them get the displayed
+    /// price.
     pub over_limit: String,
 }
 

@@ -60,7 +60,8 @@ impl Selection {
 }
 
 impl SeatsRequest<'_> {
-    /// The list of quantities. Without a turn in the waiting `room`, it has only the areas that the visitor's promo code unlocks.
+    /// The list of quantities. Without a turn in the waiting `room`, it has only the areas that the visitor's promo
+    /// code unlocks.
     pub(super) fn tickets_page(
         &self,
         mut selection: Selection,

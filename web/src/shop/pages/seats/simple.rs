@@ -1,7 +1,8 @@
 //! The stepper on the page of a simple event: one with a single standing ticket type, no extras and no waiting room.
 //!
-//! Its form reserves at once, so a buyer goes from the event to the checkout. It starts at 1, or at the quantity of the visitor's
-//! unpaid order, which is read only if a cookie names one. A refusal is explained by the page of `/e/{event}/seats`.
+//! Its form reserves at once, so a buyer goes from the event to the checkout. It starts at 1, or at the quantity of the
+//! visitor's unpaid order, which is read only if a cookie names one. A refusal is explained by the page of
+//! `/e/{event}/seats`.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -110,7 +111,8 @@ impl SimpleForm {
     }
 }
 
-/// The number of tickets that the visitor has bought for an event, and not returned. The list of orders may still lack the `latest`.
+/// The number of tickets that the visitor has bought for an event, and not returned. The list of orders may still lack
+/// the `latest`.
 async fn bought(visitor: &Visitor, event: &str, latest: String) -> Result<u16, Refusal> {
     let caller = visitor.caller();
     let known = match caller.send(calls::orders_list().query(&LONGEST_PAGE)).await {

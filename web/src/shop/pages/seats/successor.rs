@@ -1,7 +1,8 @@
-//! Application of a buyer's entries to the order that follows their earlier attempt. Every reservation of the shop ends here.
+//! Application of a buyer's entries to the order that follows their earlier attempt. Every reservation of the shop ends
+//! here.
 //!
-//! The seats are held by then, so nothing here fails the request: whatever is missing becomes a [`Difference`]. A first attempt makes no
-//! further call.
+//! The seats are held by then, so nothing here fails the request: whatever is missing becomes a [`Difference`]. A first
+//! attempt makes no further call.
 
 use std::time::Duration;
 
@@ -129,7 +130,8 @@ impl SeatsRequest<'_> {
     }
 }
 
-/// All differences that the checkout may have to name, each once. [`Entries::of_order`] removes those that do not apply.
+/// All differences that the checkout may have to name, each once. [`Entries::of_order`] removes those that do not
+/// apply.
 fn compared(
     event: &EventView,
     earlier: &Attempt,

@@ -1,4 +1,5 @@
-//! Seats to offer when the chosen ones were taken a moment ago, or cannot be chosen: as many as were asked for, at one tap.
+//! Seats to offer when the chosen ones were taken a moment ago, or cannot be chosen: as many as were asked for, at one
+//! tap.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,5 @@
-//! The ticket types of a new order: those that its reservation names, those of companions, and those of the earlier attempt.
+//! The ticket types of a new order: those that its reservation names, those of companions, and those of the earlier
+//! attempt.
 
 use api_types::client::calls;
 use api_types::events::EventView;
@@ -24,8 +25,9 @@ pub(super) fn wants(event: &EventView, choice: &Choice, is_meant: impl Fn(&Strin
     wants.collect()
 }
 
-/// Completes the types of a reservation that replaces `earlier`. Standing places get the chosen types, also the ordinary one. The page
-/// has no field for the type of a seat, so seats that all stay keep the types from their checkout.
+/// Completes the types of a reservation that replaces `earlier`. Standing places get the chosen types, also the
+/// ordinary one. The page has no field for the type of a seat, so seats that all stay keep the types from their
+/// checkout.
 pub(super) fn continue_order(wanted: &mut ReserveRequest, event: &EventView, earlier: &OrderView) {
     let held = Choice::of_order(event, earlier);
     if held.types.is_empty() || wanted.best_available.is_some() {
@@ -39,8 +41,9 @@ pub(super) fn continue_order(wanted: &mut ReserveRequest, event: &EventView, ear
     types.extend(kept);
 }
 
-/// Sets the types for which the form had no field. Tickets beside wheelchair places get the type for companions, which buyers would
-/// otherwise have to know about, and the others the types of the `earlier` attempt. Returns the earlier types that were not possible.
+/// Sets the types for which the form had no field. Tickets beside wheelchair places get the type for companions, which
+/// buyers would otherwise have to know about, and the others the types of the `earlier` attempt. Returns the earlier
+/// types that were not possible.
 pub(super) async fn complete(
     caller: &Caller,
     event: &EventView,
@@ -95,7 +98,8 @@ pub(super) async fn complete(
     missing
 }
 
-/// The earlier type for each of the new `tickets` whose type the buyer could not choose, by its index. A seat that stays keeps its type.
+/// The earlier type for each of the new `tickets` whose type the buyer could not choose, by its index. A seat that
+/// stays keeps its type.
 fn carried<'a>(
     event: &EventView,
     earlier: &'a Entries,

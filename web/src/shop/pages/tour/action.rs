@@ -120,8 +120,8 @@ impl MainAction {
         }
     }
 
-    /// The action of a visitor who has joined these phases. A turn comes before a position, and that before a waiting room that has not
-    /// been drawn, which counts only in the main sale.
+    /// The action of a visitor who has joined these phases. A turn comes before a position, and that before a waiting
+    /// room that has not been drawn, which counts only in the main sale.
     pub(super) fn for_buyer(
         mut self,
         visitor: &Visitor,

@@ -1,7 +1,7 @@
 //! `GET /e/{night}/tour`: the page of a tour, with one main action, its nights, prices and sale dates.
 //!
-//! A guest's page needs the cached view of the tour and at most two events, however many nights there are. The nights and prices are
-//! rendered once a second.
+//! A guest's page needs the cached view of the tour and at most two events, however many nights there are. The nights
+//! and prices are rendered once a second.
 
 mod action;
 pub(super) mod nights;
@@ -84,8 +84,8 @@ pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResu
     page(visitor, &event, &tour, &headers).await
 }
 
-/// Whether the address of a night that sells in phases shows its tour. A night that is closed or cancelled says so on its own page, and
-/// so does a single one that is paused or sold out.
+/// Whether the address of a night that sells in phases shows its tour. A night that is closed or cancelled says so on
+/// its own page, and so does a single one that is paused or sold out.
 pub(super) fn stands_for(night: &EventView, tour: &TourView) -> bool {
     match night.sale() {
         SaleState::Scheduled | SaleState::Open => true,

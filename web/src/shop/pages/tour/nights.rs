@@ -210,8 +210,8 @@ pub fn place(night: &NightView) -> String {
     }
 }
 
-/// `5 nights` and `18 June to 3 July 2027`, for the upcoming nights that are not cancelled; `None` if the tour lists only one. The year is
-/// left out if it is `year`.
+/// `5 nights` and `18 June to 3 July 2027`, for the upcoming nights that are not cancelled; `None` if the tour lists
+/// only one. The year is left out if it is `year`.
 pub fn span(visitor: &Visitor, tour: &TourView, year: i16) -> Option<(String, String)> {
     let (language, now) = (visitor.language, visitor.shop.now());
     upcoming(tour, now).nth(1)?;

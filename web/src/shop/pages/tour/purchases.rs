@@ -53,7 +53,8 @@ fn or_default<T: Default>(result: Result<T, Refusal>) -> Result<T, Refusal> {
     }
 }
 
-/// The nights at which the visitor has admissions, with their number. `None` if the list of tickets may lack older ones.
+/// The nights at which the visitor has admissions, with their number. `None` if the list of tickets may lack older
+/// ones.
 async fn owned_tickets<'a>(
     visitor: &Visitor,
     tour: &'a TourView,

@@ -21,8 +21,8 @@ pub enum Sale<'a> {
 }
 
 impl<'a> Sale<'a> {
-    /// The first that exists of: an open phase with seats, an open registration, the next phase, the nights' own sale, and any other
-    /// phase that has not ended. The phase with the id `except` is left out.
+    /// The first that exists of: an open phase with seats, an open registration, the next phase, the nights' own sale,
+    /// and any other phase that has not ended. The phase with the id `except` is left out.
     pub fn main(tour: &'a TourView, now: Timestamp, except: Option<&str>) -> Self {
         let has = |state| tour.nights.iter().any(|it| it.sale() == state);
         if !tour.nights.iter().any(can_sell) {
@@ -44,8 +44,8 @@ impl<'a> Sale<'a> {
             .or_else(|| phases().find(|it| it.ballot.is_some() && !is_closed_ballot(it, now)))
             .or_else(|| queues().find(|it| !has_passed(&it.opens_at, now)));
         let have_phases_ended = running.clone().next().is_none();
-        // A phase that was closed early holds the nights back until its planned end. Any other time in the future belongs to a night
-        // that was opened early.
+        // A phase that was closed early holds the nights back until its planned end. Any other time in the future
+        // belongs to a night that was opened early.
         let is_planned_end = |at: &str| {
             let mut ends = tour.phases.iter();
             ends.any(|it| it.ends_at.as_deref() == Some(at))

@@ -5,8 +5,8 @@ use test_stripe::{Call, ENDPOINTS, Endpoint, Form, Kind, REMOVED};
 
 use super::talk::{Talk, form_of};
 
-/// Maps each endpoint of Stripe's API to the function of Stripe's npm client that calls it. The contract test verifies this table by
-/// comparing the client's requests with the gateway's requests.
+/// Maps each endpoint of Stripe's API to the function of Stripe's npm client that calls it. The contract test verifies
+/// this table by comparing the client's requests with the gateway's requests.
 #[rustfmt::skip] // it is a table
 const FUNCTIONS: &[(&str, &str)] = &[
     ("POST /v1/payment_intents", "paymentIntents.create"),
@@ -41,8 +41,8 @@ fn function_of(endpoint: &Endpoint) -> (&'static str, usize) {
     (function, usize::from(endpoint.path.contains("{}")))
 }
 
-/// Generates a TypeScript program that type-checks the recorded calls, responses and events, and repeats the calls with Stripe's
-/// client.
+/// Generates a TypeScript program that type-checks the recorded calls, responses and events, and repeats the calls with
+/// Stripe's client.
 pub(super) fn program(talk: &Talk) -> String {
     let mut program = include_str!("prelude.mts").to_owned();
     for (number, endpoint) in ENDPOINTS.iter().enumerate() {
@@ -92,7 +92,8 @@ pub(super) fn program(talk: &Talk) -> String {
     program
 }
 
-/// The TypeScript type of a possibly nested form parameter, such as `payment_method_data[type]`, within the type `parent`.
+/// The TypeScript type of a possibly nested form parameter, such as `payment_method_data[type]`, within the type
+/// `parent`.
 fn type_at(parent: &str, name: &str) -> String {
     let parts = name.split(['[', ']']).filter(|part| !part.is_empty());
     parts.fold(parent.to_owned(), |parent, part| format!("At<{parent}, {part:?}>"))
@@ -111,7 +112,8 @@ fn check_error(error: &Value) -> String {
     format!("({error}) satisfies Part<PaymentError>;\n")
 }
 
-/// Asserts that Stripe's client has sent the same requests as the gateway. `sent` is the JSON output of the generated program.
+/// Asserts that Stripe's client has sent the same requests as the gateway. `sent` is the JSON output of the generated
+/// program.
 pub(super) fn compare(talk: &Talk, sent: &str) {
     let sent: Vec<Value> = serde_json::from_str(sent).expect("the program prints JSON");
     assert_eq!(sent.len(), talk.calls.len());

@@ -1,10 +1,10 @@
-//! Goal: the pinned versions of Stripe's API and Stripe.js accept everything that the gateway and the checkout page send. Every field that
-//! the gateway and the page read exists in those versions.
+//! Goal: the pinned versions of Stripe's API and Stripe.js accept everything that the gateway and the checkout page
+//! send. Every field that the gateway and the page read exists in those versions.
 //!
-//! Method: the test installs Stripe's own clients (npm packages `stripe` and `@stripe/stripe-js`) in the releases that match the gateway's
-//! API version. It records the gateway's calls to a stand-in for Stripe. The TypeScript compiler checks these calls, their answers, the
-//! stand-in's table of parameters and the page's script against the clients' types. Finally, Stripe's client repeats the calls, and must
-//! send the same requests as the gateway.
+//! Method: the test installs Stripe's own clients (npm packages `stripe` and `@stripe/stripe-js`) in the releases that
+//! match the gateway's API version. It records the gateway's calls to a stand-in for Stripe. The TypeScript compiler
+//! checks these calls, their answers, the stand-in's table of parameters and the page's script against the clients'
+//! types. Finally, Stripe's client repeats the calls, and must send the same requests as the gateway.
 
 mod client;
 mod packages;

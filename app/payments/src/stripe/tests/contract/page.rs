@@ -1,4 +1,5 @@
-//! Type check of the checkout page's script, and of our stand-in for Stripe.js, against the TypeScript types of the real Stripe.js.
+//! Type check of the checkout page's script, and of our stand-in for Stripe.js, against the TypeScript types of the
+//! real Stripe.js.
 
 use std::path::Path;
 
@@ -29,7 +30,8 @@ pub(super) fn check(packages: &Path) {
     };
     compile(packages, &files(script), false);
 
-    // The compiler knows the type of Stripe.js only from a comment in the script. Without it, it would accept everything.
+    // The compiler knows the type of Stripe.js only from a comment in the script. Without it, it would accept
+    // everything.
     let misspelt = script.replace("mode:", "mood:");
     assert_ne!(misspelt, script);
     let accepted = std::panic::catch_unwind(|| compile(packages, &files(&misspelt), false));

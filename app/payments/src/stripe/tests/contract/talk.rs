@@ -45,7 +45,8 @@ fn kind_of(call: &Call, answer: &Answer) -> String {
     format!("{} {} {} {code}", endpoint.method, endpoint.path, parameters.join("&"))
 }
 
-/// Returns the result of an async gateway call without an async runtime. This works because the Stripe stand-in answers at once.
+/// Returns the result of an async gateway call without an async runtime. This works because the Stripe stand-in answers
+/// at once.
 fn now<T>(call: BoxFuture<'_, T>) -> T {
     call.now_or_never().expect("the stand-in answers at once")
 }
@@ -110,8 +111,8 @@ fn pay(gateway: &dyn PaymentGateway, stripe: &StandIn, method: &str, currency: &
     }));
 }
 
-/// Runs the Stripe gateway against a simulated Stripe, and records the requests and responses. The run covers every gateway operation with
-/// every payment method, and the scenarios of the payment failure tests.
+/// Runs the Stripe gateway against a simulated Stripe, and records the requests and responses. The run covers every
+/// gateway operation with every payment method, and the scenarios of the payment failure tests.
 pub(crate) fn talk() -> Talk {
     let methods = ["card", "paypal", "ideal", "bancontact", "eps", "twint", "sepa_debit"];
     let methods = methods.map(str::to_owned).to_vec();

@@ -1,17 +1,17 @@
-//! Check that the field names, statuses, error codes and event types that the gateway reads exist in Stripe's types. A misspelt one
-//! would never match.
+//! Check that the field names, statuses, error codes and event types that the gateway reads exist in Stripe's types. A
+//! misspelt one would never match.
 
 use std::collections::BTreeSet;
 use std::path::Path;
 
 use super::Talk;
 
-/// Exceptions to the test that every string literal in the Stripe gateway's code appears in Stripe's TypeScript types. The list is for
-/// strings that Usher defines itself, and for codes that only Stripe's changelog documents.
+/// Exceptions to the test that every string literal in the Stripe gateway's code appears in Stripe's TypeScript types.
+/// The list is for strings that Usher defines itself, and for codes that only Stripe's changelog documents.
 const OWN: [&str; 0] = [];
 
-/// Collects into `words` the vocabulary of Stripe's TypeScript type definitions in the folder `types`. The vocabulary consists of field
-/// names, enumeration values, and values that are quoted in comments.
+/// Collects into `words` the vocabulary of Stripe's TypeScript type definitions in the folder `types`. The vocabulary
+/// consists of field names, enumeration values, and values that are quoted in comments.
 fn known(types: &Path, words: &mut BTreeSet<String>) {
     let entries = std::fs::read_dir(types).expect("the packages are installed");
     for entry in entries {
@@ -33,8 +33,8 @@ fn known(types: &Path, words: &mut BTreeSet<String>) {
     }
 }
 
-/// Finds the string literals in the Rust source `code`, ignoring comment lines and the test module. Each literal is returned between the
-/// source text that precedes it and the source text that follows it on the same line.
+/// Finds the string literals in the Rust source `code`, ignoring comment lines and the test module. Each literal is
+/// returned between the source text that precedes it and the source text that follows it on the same line.
 fn literals(code: &str) -> Vec<(&str, &str, &str)> {
     let code = code.split("#[cfg(test)]\nmod tests").next().unwrap_or_default();
     let mut found = Vec::new();
@@ -46,8 +46,8 @@ fn literals(code: &str) -> Vec<(&str, &str, &str)> {
     found
 }
 
-/// Guesses whether the gateway's source code uses the string literal `word` to read a response from Stripe, either as a field name or as a
-/// value in a comparison. `before` and `after` are the source text around the literal.
+/// Guesses whether the gateway's source code uses the string literal `word` to read a response from Stripe, either as a
+/// field name or as a value in a comparison. `before` and `after` are the source text around the literal.
 fn is_read(before: &str, word: &str, after: &str) -> bool {
     let (before, after) = (before.trim_end(), after.trim_start());
     let is_word = |byte: u8| byte.is_ascii_lowercase() || matches!(byte, b'_' | b'.');

@@ -138,7 +138,8 @@ impl Case<'_> {
         named: Option<&Order>,
     ) -> Result<Result<Decision, Doubt>, Problem> {
         let (mut decision, debit) = (Decision::new(Stage::Reversing, self), &self.entry.content);
-        // The position of each order that can bear it, what the payment has brought, and whether a clerk has recorded that by hand.
+        // The position of each order that can bear it, what the payment has brought, and whether a clerk has recorded
+        // that by hand.
         let rest = Money(debit.rest);
         let (mut orders, mut needs_clerk) = (Vec::new(), false);
         for (at, id) in decision.choose(named) {
@@ -179,7 +180,8 @@ impl Case<'_> {
             }
             decision.payment = equal.first().copied();
             if let Some(payment) = decision.payment.map(|at| &listed.payments[at]) {
-                // A single listed payment is the one that a clerk has recorded by hand, so both stand for the same money.
+                // A single listed payment is the one that a clerk has recorded by hand, so both stand for the same
+                // money.
                 let is_named = |at: usize| payment.order.is_none_or(|it| it.0 == decision.shares[at].order);
                 let by_hand = orders.iter().filter(|it| it.2 && equal.len() == 1 && is_named(it.0));
                 let recorded: Money = by_hand.map(|it| it.1).sum();
@@ -210,8 +212,8 @@ impl Case<'_> {
         })
     }
 
-    /// The debit as a refund by hand. It is matched with recorded payouts, then with spare payments and debts, and else refunds an
-    /// amount. `None` if it fits several orders, so that the clerk has to name one.
+    /// The debit as a refund by hand. It is matched with recorded payouts, then with spare payments and debts, and else
+    /// refunds an amount. `None` if it fits several orders, so that the clerk has to name one.
     ///
     /// # Errors
     /// `PRICE_CHANGED` if it pays only a part of a debt, or is more than the orders have.

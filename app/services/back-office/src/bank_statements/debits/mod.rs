@@ -1,7 +1,8 @@
 //! Debits that may have taken back the money of orders (ADR 0140).
 //!
 //! 1. A stored debit gets the list of its orders, and those that are paid are suspended.
-//! 2. A decision is stored with its amount for each order: by the import for a reversal that the bank marks, and else by a clerk.
+//! 2. A decision is stored with its amount for each order: by the import for a reversal that the bank marks, and else
+//!    by a clerk.
 //! 3. The ledger records it, and the suspensions end.
 //! 4. The entry is closed, or stays listed for information.
 //!
@@ -260,8 +261,8 @@ impl<'a> Case<'a> {
         Ok(())
     }
 
-    /// Finishes the bookings of the debit's orders, and of the one that a clerk has `named`. Until then, their money belongs neither to
-    /// an order nor to the list, so a decision would miss it.
+    /// Finishes the bookings of the debit's orders, and of the one that a clerk has `named`. Until then, their money
+    /// belongs neither to an order nor to the list, so a decision would miss it.
     async fn finish_bookings(&self, named: Option<&Order>) -> Result<(), Problem> {
         let shares = self.open_shares().into_iter().map(|it| OrderId(it.order));
         let orders = Vec::from_iter(shares.chain(named.map(|it| it.id)));

@@ -64,7 +64,8 @@ fn find(books: &Books, entry: &Record<Entry>, named: &BTreeMap<Reference, Vec<Re
     })
 }
 
-/// The orders, and then those to which exchanges have carried their money. A refund of these has the old order's reference.
+/// The orders, and then those to which exchanges have carried their money. A refund of these has the old order's
+/// reference.
 fn with_exchanges(books: &Books, orders: BTreeSet<u128>) -> Result<Vec<u128>, Problem> {
     let (mut all, mut next) = (Vec::from_iter(orders), 0);
     while let Some(id) = all.get(next).filter(|_| next < ORDERS_MAX).map(|it| OrderId(*it)) {
@@ -80,7 +81,8 @@ fn with_exchanges(books: &Books, orders: BTreeSet<u128>) -> Result<Vec<u128>, Pr
     Ok(all)
 }
 
-/// Stores the orders of those debits that have none yet, and marks their claims. Earlier releases have left such debits too.
+/// Stores the orders of those debits that have none yet, and marks their claims. Earlier releases have left such debits
+/// too.
 pub(super) async fn assign(books: &Books, mut entries: Vec<Record<Entry>>) -> Result<Vec<Record<Entry>>, Problem> {
     let is_new = |it: &Record<Entry>| it.content.stage.is_none();
     if !entries.iter().any(is_new) {

@@ -1,7 +1,8 @@
 //! Store credit whose money a reversal has taken back.
 //!
-//! The ledger leaves credit alone after a chargeback, because a dispute can be won. A reversal is final, so the credit is withdrawn
-//! as a clerk would do it. In the journal, the withdrawn amount is retained, and so balances the chargeback.
+//! The ledger leaves credit alone after a chargeback, because a dispute can be won. A reversal is final, so the credit
+//! is withdrawn as a clerk would do it. In the journal, the withdrawn amount is retained, and so balances the
+//! chargeback.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -18,7 +19,8 @@ struct Granted {
     order: OrderId,
     event: EventId,
     amount: Money,
-    /// The order's income, and the credit that has paid for its void tickets. Negative if a bank has taken more than it had.
+    /// The order's income, and the credit that has paid for its void tickets. Negative if a bank has taken more than it
+    /// had.
     cover: i128,
     /// What this reversal has withdrawn.
     withdrawn: Money,
@@ -78,7 +80,8 @@ fn refund(order: OrderId, clerk: BuyerId, request: u64, scope: RefundScope) -> C
 /// Withdraws the credit that has no money any more, as far as the buyer has not spent it. Repeating it changes nothing.
 pub(super) async fn withdraw(live: &Context, first: OrderId, entry: u128, clerk: BuyerId) -> Result<(), Problem> {
     let all = granted_from(live, first, entry).await?;
-    // A chargeback takes the money of valid tickets first, so any income that is left with unpaid credit belongs to no ticket.
+    // A chargeback takes the money of valid tickets first, so any income that is left with unpaid credit belongs to no
+    // ticket.
     let cover = unsigned(all.iter().map(|it| it.cover).sum());
     let mut unpaid = all.iter().map(|it| it.amount).sum::<Money>().saturating_sub(cover);
     for granted in all
@@ -120,7 +123,8 @@ pub(super) async fn withdraw(live: &Context, first: OrderId, entry: u128, clerk:
     sale::payment_notices::claim_spent_credit(&locate(live, first).await?, first).await
 }
 
-/// After the money of a reversal has arrived again, records the credit that it has withdrawn as a debt. Repeating it changes nothing.
+/// After the money of a reversal has arrived again, records the credit that it has withdrawn as a debt. Repeating it
+/// changes nothing.
 pub(super) async fn owe_withdrawn(live: &Context, first: OrderId, entry: u128, clerk: BuyerId) -> Result<(), Problem> {
     let all = granted_from(live, first, entry).await?;
     for granted in all.iter().filter(|it| it.withdrawn.is_positive()) {

@@ -110,7 +110,8 @@ fn suspension(order: OrderId, entry: u128, is_open: bool, at: Timestamp, amount:
     }))
 }
 
-/// `None` for an order that is not paid. Else, whether the entry's suspension is open, with its time and amount, if it has one.
+/// `None` for an order that is not paid. Else, whether the entry's suspension is open, with its time and amount, if it
+/// has one.
 type Known = Option<Option<(bool, (Timestamp, Money))>>;
 
 fn known_suspension(context: &Context, order: OrderId, entry: u128) -> Result<Known, Problem> {
@@ -160,8 +161,8 @@ pub async fn debits_of(live: &Context, order: OrderId) -> Result<Vec<u128>, Prob
     })
 }
 
-/// Records a reversal, passes it on to the order's exchanges, and withdraws the credit that its money had become. Unless a transfer has
-/// paid the order, it is posted to the till of `clerk`.
+/// Records a reversal, passes it on to the order's exchanges, and withdraws the credit that its money had become.
+/// Unless a transfer has paid the order, it is posted to the till of `clerk`.
 pub async fn charge_back(
     live: &Context,
     order: OrderId,
@@ -190,7 +191,8 @@ async fn record_dispute(
     transfer_clerk: Option<BuyerId>,
 ) -> Result<(), Problem> {
     let (id, context) = (text::id(entry), locate(live, order).await?);
-    // The number of the payment and of the earlier reports, and the till, unless the ledger has this state or the later one.
+    // The number of the payment and of the earlier reports, and the till, unless the ledger has this state or the later
+    // one.
     let due = |context: &Context| {
         context.read(order.home(), |ledger, _| {
             let known = ledger.dispute(order, &id);
@@ -239,8 +241,9 @@ pub fn recorded_refund(refund: OfficeRefund) -> Command {
     exempt(Outflow::Refund(refund)).into_command()
 }
 
-/// Records a refund by hand in the clerk's till: the payout of `debts`, and a refund of `amount` beyond them. If that is all the money of
-/// the valid tickets, they become void. Returns the ledger's refusal, if the order has changed since the decision.
+/// Records a refund by hand in the clerk's till: the payout of `debts`, and a refund of `amount` beyond them. If that
+/// is all the money of the valid tickets, they become void. Returns the ledger's refusal, if the order has changed
+/// since the decision.
 pub async fn pay_out(
     live: &Context,
     order: OrderId,

@@ -141,8 +141,9 @@ impl Entry {
     }
 }
 
-/// Ties an entry to a further order. It is in the entry's [group](BankRecord::GROUP_BITS), so an erasure deletes both parties. An erasure
-/// below cluster version 7 has deleted only that of the mention, and the entry is then read and saved without its own.
+/// Ties an entry to a further order. It is in the entry's [group](BankRecord::GROUP_BITS), so an erasure deletes both
+/// parties. An erasure below cluster version 7 has deleted only that of the mention, and the entry is then read and
+/// saved without its own.
 #[derive(Serialize, Deserialize)]
 struct Mention;
 

@@ -1,4 +1,5 @@
-//! Payments from statements that a shard has lost. Each pays its order again, or is listed with the amount that the house still has.
+//! Payments from statements that a shard has lost. Each pays its order again, or is listed with the amount that the
+//! house still has.
 
 use api_types::bank::{BankNoticeKind, BankParty, BankReason};
 use api_types::orders::{ExpectedPrice, Price};
@@ -72,7 +73,8 @@ impl Booking<'_> {
         filed < self.received()
     }
 
-    /// Pays the order in the till of the first booking. Returns `false` if it has ended, has changed, or has another payment.
+    /// Pays the order in the till of the first booking. Returns `false` if it has ended, has changed, or has another
+    /// payment.
     async fn repeat(&self) -> Result<bool, Problem> {
         let (context, id) = (&self.books.context, self.order);
         let method = OfficeWay::Transfer.method(self.books.clerk(self.claim.content.clerk).0);

@@ -1,8 +1,8 @@
 //! Comparison of the bank records with the shards after a repair or a restore (ADR 0140).
 //!
-//! The records are in the system group, so a shard can go back behind them. Each change of an order that they prove is recorded
-//! again, or else listed for a clerk. The comparison keeps no state, and every step can be repeated. A repair ends only after it, and
-//! the refunds of the repaired shard wait until then.
+//! The records are in the system group, so a shard can go back behind them. Each change of an order that they prove is
+//! recorded again, or else listed for a clerk. The comparison keeps no state, and every step can be repeated. A repair
+//! ends only after it, and the refunds of the repaired shard wait until then.
 //!
 //! | module | contents |
 //! |---|---|

@@ -1,7 +1,8 @@
 //! Payouts, reversals and suspensions that a shard has lost.
 //!
-//! A payout is recorded again under its id. If its refund is lost too, that amount is refunded first, so a later refund of the same
-//! tickets owes only the rest. An outflow that the ledger cannot take is listed as a debit, which suspends the order.
+//! A payout is recorded again under its id. If its refund is lost too, that amount is refunded first, so a later refund
+//! of the same tickets owes only the rest. An outflow that the ledger cannot take is listed as a debit, which suspends
+//! the order.
 
 use api_types::bank::{BankNoticeKind, BankParty};
 use api_types::problem::Problem;
@@ -50,7 +51,8 @@ async fn record(books: &Books, order: OrderId, mut outflows: Vec<Outflow>) -> Re
         OutflowKind::ByHand { beyond_debts, .. } => beyond_debts.is_positive() && !paid.is_transfer,
         OutflowKind::Reversal => true,
     });
-    // The ledger refuses refunds during a chargeback, so the end of one comes before the payouts, and its beginning after them.
+    // The ledger refuses refunds during a chargeback, so the end of one comes before the payouts, and its beginning
+    // after them.
     undo_chargebacks(books, order).await?;
     let (mut missing, mut unrecorded) = (missing_payouts(&paid, &payouts), Vec::new());
     // The part of a refund by hand that a surcharge has paid is no payout by transfer.
@@ -78,8 +80,8 @@ async fn record(books: &Books, order: OrderId, mut outflows: Vec<Outflow>) -> Re
     Ok(())
 }
 
-/// The payouts that an order lacks, with the missing minor units. A refund by hand can stand for payouts that clerks had recorded
-/// under ids of their own, so these are compared by their sum.
+/// The payouts that an order lacks, with the missing minor units. A refund by hand can stand for payouts that clerks
+/// had recorded under ids of their own, so these are compared by their sum.
 fn missing_payouts<'a>(paid: &Paid, outflows: &[&'a Outflow]) -> Vec<(&'a Outflow, Money)> {
     let is_filed = |request: u64| {
         let kind = OutflowKind::Filed { request };
@@ -105,7 +107,8 @@ fn missing_payouts<'a>(paid: &Paid, outflows: &[&'a Outflow]) -> Vec<(&'a Outflo
     missing
 }
 
-/// Records the payout of `amount`. Returns `false` if the ledger cannot take it. The order's debits no longer suspend it afterwards.
+/// Records the payout of `amount`. Returns `false` if the ledger cannot take it. The order's debits no longer suspend
+/// it afterwards.
 async fn pay_out(books: &Books, order: OrderId, outflow: &Outflow, amount: Money) -> Result<bool, Problem> {
     let (live, clerk) = (&books.context, outflow.clerk);
     let rollbacks = live.backend.restores().len();
@@ -165,7 +168,8 @@ async fn pay_out(books: &Books, order: OrderId, outflow: &Outflow, amount: Money
     report(books, order, &text).await.map(|()| true)
 }
 
-/// Records a reversal. A known one is repeated too, because the orders of exchanges and the buyer's credit can be in the lost shard.
+/// Records a reversal. A known one is repeated too, because the orders of exchanges and the buyer's credit can be in
+/// the lost shard.
 async fn charge_back(books: &Books, order: OrderId, paid: &Paid, outflow: &Outflow) -> Result<(), Problem> {
     let (entry, amount) = (outflow.source, Money(outflow.amount.amount));
     let is_known = paid.reversals.contains(&entry);
@@ -195,7 +199,8 @@ async fn undo_chargebacks(books: &Books, order: OrderId) -> Result<(), Problem> 
     Ok(())
 }
 
-/// Lists `amount` of an outflow as a new debit of the order. Until a clerk has decided about it, nothing is paid out for the order.
+/// Lists `amount` of an outflow as a new debit of the order. Until a clerk has decided about it, nothing is paid out
+/// for the order.
 async fn list_as_debit(books: &Books, order: OrderId, outflow: &Outflow, amount: Money) -> Result<(), Problem> {
     let mut claim = books.claim(order)?;
     let content = Entry {

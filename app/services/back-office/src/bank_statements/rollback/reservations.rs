@@ -1,4 +1,5 @@
-//! Notices for the orders that waited for a bank transfer, and that a repair ends or lacks. Their buyers may still send the money.
+//! Notices for the orders that waited for a bank transfer, and that a repair ends or lacks. Their buyers may still send
+//! the money.
 
 use api_types::bank::BankNoticeKind;
 use api_types::problem::Problem;

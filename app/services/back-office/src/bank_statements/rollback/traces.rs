@@ -41,7 +41,8 @@ pub(super) enum OutflowKind {
     Filed {
         request: u64,
     },
-    /// A refund by hand. `beyond_debts` minor units of it were not owed, and were refunded with the request id `refund`.
+    /// A refund by hand. `beyond_debts` minor units of it were not owed, and were refunded with the request id
+    /// `refund`.
     ByHand {
         beyond_debts: Money,
         refund: u64,
@@ -49,8 +50,8 @@ pub(super) enum OutflowKind {
     Reversal,
 }
 
-/// The mark of an outflow that a list for the clerk has accounted for. It keeps later comparisons from recording the outflow, also
-/// for another order with the same id.
+/// The mark of an outflow that a list for the clerk has accounted for. It keeps later comparisons from recording the
+/// outflow, also for another order with the same id.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Settled;
 
@@ -72,8 +73,8 @@ impl Outflow {
 
 type Traces = BTreeMap<OrderId, Trace>;
 
-/// Afterwards the local replicas of the shards are at least as new as the traces. Orders of archived events are left out, because
-/// their files have every change.
+/// Afterwards the local replicas of the shards are at least as new as the traces. Orders of archived events are left
+/// out, because their files have every change.
 pub(super) async fn load(books: &Books) -> Result<Traces, Problem> {
     books.catch_up_orders().await?;
     fence_requests(books).await?;
@@ -87,8 +88,8 @@ pub(super) async fn load(books: &Books) -> Result<Traces, Problem> {
     Ok(traces)
 }
 
-/// Raises the revisions of the records whose work is unfinished. A request that has seen its command in the lost entries then cannot
-/// mark it as done. The records stay listed, and the next request repeats the command.
+/// Raises the revisions of the records whose work is unfinished. A request that has seen its command in the lost
+/// entries then cannot mark it as done. The records stay listed, and the next request repeats the command.
 async fn fence_requests(books: &Books) -> Result<(), Problem> {
     let raise = |books: &Books| {
         let (mut entries, mut transfers) = (books.open::<Entry>()?, books.open::<Transfer>()?);

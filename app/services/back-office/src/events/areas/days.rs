@@ -40,7 +40,8 @@ pub(in crate::events) fn read(days: &[Day]) -> Result<Vec<catalogue::Day>, Probl
     Ok(valid)
 }
 
-/// Replaces the days. The doors keep their distance to the first day, and the event ends with a last day that has changed.
+/// Replaces the days. The doors keep their distance to the first day, and the event ends with a last day that has
+/// changed.
 pub(in crate::events) fn replace(details: &mut EventDetails, days: Vec<catalogue::Day>) {
     if let Some((first, last)) = days.first().zip(days.last()) {
         let start = first.starts_at;

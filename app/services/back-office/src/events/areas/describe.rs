@@ -225,14 +225,16 @@ fn read_tiers(path: &str, tiers: &[PriceTier], area: &AreaDetails) -> Result<Vec
     Ok(valid)
 }
 
-/// A later tier can be reserved before it is the current one, by a party for which the earlier ones have too few places.
+/// A later tier can be reserved before it is the current one, by a party for which the earlier ones have too few
+/// places.
 fn is_cheaper(tier: &PriceTier, earlier: &PriceTier) -> bool {
     let mut types = tier.type_prices.iter();
     tier.price < earlier.price
         || types.any(|(name, price)| earlier.type_prices.get(name).is_some_and(|it| price.0 < it.0))
 }
 
-/// Gives each tier the section of the `known` one with its name, or a new one. The first tier can gain or lose its name.
+/// Gives each tier the section of the `known` one with its name, or a new one. The first tier can gain or lose its
+/// name.
 fn assign_sections(area: &mut AreaDetails, mut known: Vec<Tier>, count: &mut usize) {
     for (at, tier) in area.tiers.iter_mut().enumerate() {
         let named = known.iter().position(|it| it.name == tier.name);

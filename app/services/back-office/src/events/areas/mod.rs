@@ -1,7 +1,7 @@
 //! Creation and changes of areas and days (ADR 0137).
 //!
-//! [`describe`] writes a request into an event's details. [`plan_sections`] then derives the sections that shards need, and
-//! [`check_taken`] compares a change with what orders have.
+//! [`describe`] writes a request into an event's details. [`plan_sections`] then derives the sections that shards need,
+//! and [`check_taken`] compares a change with what orders have.
 
 pub(crate) mod days;
 mod describe;

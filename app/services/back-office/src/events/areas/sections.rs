@@ -7,8 +7,9 @@ use ledger::events::{self, Audience, CapacityPool, Layout, NEVER, SectionPlan};
 use ledger::limits::{DAYS_PER_EVENT_MAX, STANDING_CAPACITY_MAX};
 use ledger::{Money, SectionNo, ShardId};
 
-/// Adds the sections of new tiers, sets the prices of the `requested` areas, and derives the terms of all. `details` has the result of
-/// [`super::describe`]. A new area goes to `first_shard`, unless it shares a day with one that is elsewhere.
+/// Adds the sections of new tiers, sets the prices of the `requested` areas, and derives the terms of all. `details`
+/// has the result of [`super::describe`]. A new area goes to `first_shard`, unless it shares a day with one that is
+/// elsewhere.
 ///
 /// # Errors
 /// Sections of different shards would share a day's capacity.
@@ -52,7 +53,8 @@ pub(crate) fn plan_sections(
     Ok(())
 }
 
-/// The pools of an area's days. Their numbers are the indexes of the days, and they lack the places of imported tickets.
+/// The pools of an area's days. Their numbers are the indexes of the days, and they lack the places of imported
+/// tickets.
 fn day_pools(details: &EventDetails, area: &AreaDetails) -> impl Iterator<Item = CapacityPool> {
     let days = (0..).zip(&details.days);
     let own = days.filter(|(_, day)| !area.is_extra() && area.days.contains(&day.name));
@@ -77,7 +79,8 @@ fn set_prices(requested: &Area, area: &AreaDetails, details: &EventDetails, sect
     }
 }
 
-/// An area that shares any capacity also has a pool of its own with this `number`, to which the share of a sale phase applies.
+/// An area that shares any capacity also has a pool of its own with this `number`, to which the share of a sale phase
+/// applies.
 fn set_terms(details: &EventDetails, area: &AreaDetails, number: u16, sections: &mut [SectionPlan]) {
     let mut pools: Vec<CapacityPool> = day_pools(details, area).collect();
     let of_days = pools.iter().map(|pool| pool.capacity).min();

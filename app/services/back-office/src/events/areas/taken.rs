@@ -9,7 +9,8 @@ use catalogue::{AreaDetails, EventDetails, EventRecord};
 use ledger::SectionNo;
 use sale::events::browse::shards;
 
-/// Refuses a capacity below the places that are sold, reserved or imported, and other days for an area with such places.
+/// Refuses a capacity below the places that are sold, reserved or imported, and other days for an area with such
+/// places.
 pub(in crate::events) fn check_taken(
     context: &Context,
     record: &EventRecord,

@@ -1,7 +1,7 @@
 //! A clerk's open till: the takings since their last closing.
 //!
-//! It is everything that was ever recorded for the person, less what their closings contain. So a payment is in exactly one closing, also
-//! if the clocks of two nodes differ.
+//! It is everything that was ever recorded for the person, less what their closings contain. So a payment is in exactly
+//! one closing, also if the clocks of two nodes differ.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,7 +1,7 @@
 //! The latest email about an order.
 //!
-//! The order records its result, but not its time, and its reason only while it is due. Both follow from the latest entry that causes an
-//! email.
+//! The order records its result, but not its time, and its reason only while it is due. Both follow from the latest
+//! entry that causes an email.
 
 use base::Context;
 use catalogue::EventRecord;

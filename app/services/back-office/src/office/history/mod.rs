@@ -1,7 +1,7 @@
 //! The history of an order: all changes in chronological order, with their authors.
 //!
-//! It is assembled from several sources: the order and its postings, audit records for the actions of staff, the read model for
-//! transfers and new codes, the tickets for their scans, and the people's store for notes.
+//! It is assembled from several sources: the order and its postings, audit records for the actions of staff, the read
+//! model for transfers and new codes, the tickets for their scans, and the people's store for notes.
 //!
 //! | module | contents |
 //! |---|---|

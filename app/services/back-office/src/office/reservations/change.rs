@@ -1,7 +1,8 @@
 //! Extending, moving, changing and renewing a reservation.
 //!
-//! A later deadline changes the order itself. Everything else opens an order with the same number in its place: at the same event in
-//! one log entry, and at another event before the earlier order ends. So the customer has seats at every moment.
+//! A later deadline changes the order itself. Everything else opens an order with the same number in its place: at the
+//! same event in one log entry, and at another event before the earlier order ends. So the customer has seats at every
+//! moment.
 
 use std::sync::Arc;
 

@@ -79,7 +79,8 @@ pub async fn issue(
     view::of(context, &record, &order, true)
 }
 
-/// Whether an invoice has all values that a request states. Defaults are not compared, because they can change before a repetition.
+/// Whether an invoice has all values that a request states. Defaults are not compared, because they can change before a
+/// repetition.
 fn is_requested(invoice: &ProFormaView, wanted: &ProFormaRequest) -> bool {
     let (due_at, bank) = (wanted.due_at.as_deref(), wanted.bank_details.as_deref());
     address::read_address(wanted.address.clone()).is_ok_and(|it| it == invoice.address)

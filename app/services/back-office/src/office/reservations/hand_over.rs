@@ -11,7 +11,8 @@ use sale::orders::every::orders_of_event;
 use super::find;
 use super::open::NUMBER_BITS;
 
-/// Ends `earlier` in favour of `new`, which is an order of `target`. `is_repeated` if an earlier request has opened `new`.
+/// Ends `earlier` in favour of `new`, which is an order of `target`. `is_repeated` if an earlier request has opened
+/// `new`.
 ///
 /// # Errors
 /// `ORDER_IN_PAYMENT` or `ORDER_OVER` if a payment or another change came first. `new` has ended then.
@@ -59,8 +60,9 @@ pub async fn hand_over(
     }
 }
 
-/// Whether the customer holds no other order with the number of `order`. A reservation moves only between the events of its house.
-/// Events with areas have an index of orders by buyer. Any other event is scanned only in shards where the customer has tickets.
+/// Whether the customer holds no other order with the number of `order`. A reservation moves only between the events of
+/// its house. Events with areas have an index of orders by buyer. Any other event is scanned only in shards where the
+/// customer has tickets.
 async fn is_only_order(context: &Context, house: u128, order: &Order) -> Result<bool, Problem> {
     let shards: Vec<_> = context.router()?.shards().collect();
     for shard in &shards {

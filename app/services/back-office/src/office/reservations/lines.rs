@@ -1,7 +1,7 @@
 //! The lines of a reservation after a change.
 //!
-//! A request speaks about the tickets. Extras keep their product, quantity and tier, and a ticket keeps everything that the request
-//! does not name. At another event, products and ticket types correspond by their names.
+//! A request speaks about the tickets. Extras keep their product, quantity and tier, and a ticket keeps everything that
+//! the request does not name. At another event, products and ticket types correspond by their names.
 
 use std::collections::BTreeSet;
 
@@ -24,7 +24,8 @@ use super::tickets::{self, Kind, Ticket};
 /// Lines with their places in the order.
 pub type PlacedLines = Vec<(u8, Line)>;
 
-/// Divides an order's lines into its tickets and its extras. Without admissions, the units of the first extra count as its tickets.
+/// Divides an order's lines into its tickets and its extras. Without admissions, the units of the first extra count as
+/// its tickets.
 pub fn divide(record: &EventRecord, order: &Order) -> (PlacedLines, PlacedLines) {
     let lines = order.lines();
     let is_admission = |line: &Line| !record.plan.is_extra(line.section);
@@ -124,8 +125,9 @@ fn kind_of(record: &EventRecord, section: SectionNo) -> AreaKind {
     record.plan.area(section).map_or(AreaKind::Admission, |it| it.kind)
 }
 
-/// Refuses a move of the lines in `section` that would change what they are. An extra becomes another one only if the reservation
-/// has no others, because the request does not say which is meant. A donation never does, because its amount would change.
+/// Refuses a move of the lines in `section` that would change what they are. An extra becomes another one only if the
+/// reservation has no others, because the request does not say which is meant. A donation never does, because its
+/// amount would change.
 fn check_move(
     from: &EventRecord,
     section: SectionNo,
@@ -153,8 +155,8 @@ fn check_move(
         .ok_or_else(|| Problem::field("sections", detail))
 }
 
-/// The seat or the product of a line at another event; `None` if that has none with its name and kind. A line of a donation is one
-/// step of its amount, so the steps must be equal too.
+/// The seat or the product of a line at another event; `None` if that has none with its name and kind. A line of a
+/// donation is one step of its amount, so the steps must be equal too.
 fn same_seat(line: &Line, from: &EventRecord, to: &EventRecord) -> Option<Seat> {
     if let Some(seat) = line.seat {
         let (section, seat) = named_seat(to, &seat_id(from, line.section, seat)?)?;

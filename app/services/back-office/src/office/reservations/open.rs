@@ -1,4 +1,5 @@
-//! Opening of a reservation's order. Customer, names, notes and invoices are stored first, so that the order never lacks them.
+//! Opening of a reservation's order. Customer, names, notes and invoices are stored first, so that the order never
+//! lacks them.
 
 use api_types::problem::{Code, Problem};
 use base::identity::Caller;
@@ -26,7 +27,8 @@ use super::record::Request;
 use super::seats::{Search, Wish};
 use super::tickets::{self, Ticket};
 
-/// Others can take the seats between the search and the log entry. The ledger remembers a refused id, so each attempt has its own.
+/// Others can take the seats between the search and the log entry. The ledger remembers a refused id, so each attempt
+/// has its own.
 const ATTEMPTS: u8 = 4;
 /// The bits of an id that are its order number ([`order_name`](sale::tickets::words::order_name)).
 pub(super) const NUMBER_BITS: u128 = 0xff_ffff;
@@ -217,8 +219,8 @@ impl Opening<'_> {
         })
     }
 
-    /// Refuses a move to another night after which the seats would no longer count against the pass of the person who reserved them.
-    /// Only the earlier order's home shard counts them, and `home` is that of the new order.
+    /// Refuses a move to another night after which the seats would no longer count against the pass of the person who
+    /// reserved them. Only the earlier order's home shard counts them, and `home` is that of the new order.
     fn check_admission(&self, source: &Source<'_>, home: ShardId) -> Result<(), Problem> {
         let Source::Earlier(order, _) = source else {
             return Ok(());

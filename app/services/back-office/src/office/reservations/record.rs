@@ -1,4 +1,5 @@
-//! Audit records of one request about a reservation. A repetition finds them, and so adds neither a record nor an email again.
+//! Audit records of one request about a reservation. A repetition finds them, and so adds neither a record nor an email
+//! again.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -30,7 +31,8 @@ impl<'a> Request<'a> {
         self.record("office.reserve", order.id, about, None).await
     }
 
-    /// Commits a record, in one entry with a command about an event, unless the order has it. `about` contains the order's id.
+    /// Commits a record, in one entry with a command about an event, unless the order has it. `about` contains the
+    /// order's id.
     pub async fn record(
         &self,
         action: &'static str,

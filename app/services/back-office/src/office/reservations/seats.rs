@@ -121,8 +121,8 @@ impl Search<'_> {
         Ok(seats)
     }
 
-    /// The agreed places that their tiers can still give. An expired reservation has released its places, and others may have bought
-    /// the rest of the tier since.
+    /// The agreed places that their tiers can still give. An expired reservation has released its places, and others
+    /// may have bought the rest of the tier since.
     ///
     /// # Errors
     /// `SEAT_TAKEN` with the present tier, if a renewal that names no seats would cost another price.
@@ -262,7 +262,8 @@ impl Search<'_> {
         })
     }
 
-    /// `None` for a standing section. Wheelchair spaces are usable only if they are `wanted`, or the reservation has them.
+    /// `None` for a standing section. Wheelchair spaces are usable only if they are `wanted`, or the reservation has
+    /// them.
     fn cells(&self, section: SectionNo, wanted: &[Seat]) -> Result<Option<Cells>, Problem> {
         let (plan, event) = (self.plan(section), self.record.plan.event);
         let Layout::Seated(grid) = &plan.layout else {

@@ -51,8 +51,8 @@ pub fn counted(record: &EventRecord, kinds: &[Kind]) -> Vec<ReservedTickets> {
     lines.collect()
 }
 
-/// One entry for each ticket of a request. Of a retired type there can be as many as in `present`. Complimentary tickets
-/// without a type keep those that they have in `before`.
+/// One entry for each ticket of a request. Of a retired type there can be as many as in `present`. Complimentary
+/// tickets without a type keep those that they have in `before`.
 pub fn read(
     record: &EventRecord,
     wanted: &[ReservedTickets],
@@ -94,8 +94,9 @@ pub fn read(
     Ok(kinds)
 }
 
-/// The tickets after a change. Each one continues an earlier ticket of its kind if there is one, and otherwise any that is left.
-/// `kinds` has the kind of each ticket in `before` at the event after the change, or `None` if that lacks its type.
+/// The tickets after a change. Each one continues an earlier ticket of its kind if there is one, and otherwise any that
+/// is left. `kinds` has the kind of each ticket in `before` at the event after the change, or `None` if that lacks its
+/// type.
 pub fn continued(wanted: &[Kind], before: &[Ticket], kinds: &[Option<Kind>]) -> Vec<Ticket> {
     let mut left = Vec::from_iter(before.iter().zip(kinds));
     let same = wanted.iter().map(|kind| {
@@ -117,8 +118,8 @@ pub fn continued(wanted: &[Kind], before: &[Ticket], kinds: &[Option<Kind>]) -> 
     tickets
 }
 
-/// The seats of `before` that `tickets` keep. Each ticket stays in its section, and there the last seats are released, so that a
-/// group has no gaps.
+/// The seats of `before` that `tickets` keep. Each ticket stays in its section, and there the last seats are released,
+/// so that a group has no gaps.
 pub fn staying_seats(tickets: &[Ticket], before: &[Ticket]) -> Vec<Seat> {
     let mut sections = Vec::from_iter(tickets.iter().filter_map(|it| Some(it.seat?.0)));
     let seats = before.iter().filter_map(|it| it.seat).filter(|seat| {
@@ -128,7 +129,8 @@ pub fn staying_seats(tickets: &[Ticket], before: &[Ticket]) -> Vec<Seat> {
     seats.collect()
 }
 
-/// The ticket for each seat. A ticket stays on its seat if that is among them, and otherwise with its product if possible.
+/// The ticket for each seat. A ticket stays on its seat if that is among them, and otherwise with its product if
+/// possible.
 ///
 /// # Errors
 /// A companion would have no wheelchair space.

@@ -90,7 +90,8 @@ fn stack(first: Range<usize>, behind: &[Vec<Range<usize>>], width: usize, count:
     Some(parts)
 }
 
-/// Up to `width` columns of a run around `middle`, which is in half seats. They move by one if a single seat would stay beside them.
+/// Up to `width` columns of a run around `middle`, which is in half seats. They move by one if a single seat would stay
+/// beside them.
 fn part_of(run: &Range<usize>, width: usize, middle: usize) -> Range<usize> {
     let width = width.min(run.len());
     let last = run.end - width;

@@ -1,7 +1,7 @@
 //! Request, storage and revocation of a person's consent to the news of a house.
 //!
-//! The cluster writes and signs the wording, and the client returns both. The stored text is therefore the one that was shown, even if
-//! the house was renamed in between, and no caller can store a text of their own.
+//! The cluster writes and signs the wording, and the client returns both. The stored text is therefore the one that was
+//! shown, even if the house was renamed in between, and no caller can store a text of their own.
 
 use api_types::news::{ConsentList, ConsentRequest, ConsentView, NewsOffer, NewsOfferQuery};
 use api_types::problem::{Code, Problem};
@@ -44,7 +44,8 @@ pub async fn offer(
 /// Stores the caller's consent to a request from [`offer`].
 ///
 /// # Errors
-/// `FIELD_INVALID` if the request was not written for this caller and house, or the caller has revoked a consent or was erased since.
+/// `FIELD_INVALID` if the request was not written for this caller and house, or the caller has revoked a consent or was
+/// erased since.
 pub async fn give(context: &Context, caller: Caller, event_id: &str, request: ConsentRequest) -> Result<(), Problem> {
     require_current(context, &caller).await?;
     let record = context.event_or_phase(parse_event_id(event_id)?)?;

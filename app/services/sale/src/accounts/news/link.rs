@@ -1,7 +1,7 @@
 //! Unsubscribe links, which revoke a consent or stop the emails with settlements, without a sign-in.
 //!
-//! A token contains the house, the person and a signature of both. It depends on no stored record, so a link in an old newsletter still
-//! works after a restore, and after the person has agreed again. It grants nothing but the revocation.
+//! A token contains the house, the person and a signature of both. It depends on no stored record, so a link in an old
+//! newsletter still works after a restore, and after the person has agreed again. It grants nothing but the revocation.
 
 use api_types::news::UnsubscribeView;
 use api_types::problem::{Code, Problem};
@@ -69,7 +69,8 @@ fn view(context: &Context, house: HouseId, subscribed: bool, is_settlement: bool
     }
 }
 
-/// Returns the house, the person, and whether the link is for settlements. A house's domain accepts only the links of that house.
+/// Returns the house, the person, and whether the link is for settlements. A house's domain accepts only the links of
+/// that house.
 fn verify(context: &Context, domain: Option<HouseId>, token: &str) -> Result<(HouseId, BuyerId, bool), Problem> {
     let unknown = || Problem::new(Code::PERSON_UNKNOWN, "this is not an unsubscribe link");
     let bytes = URL_SAFE_NO_PAD.decode(token).map_err(|_| unknown())?;

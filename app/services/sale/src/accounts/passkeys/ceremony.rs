@@ -1,7 +1,7 @@
 //! Verification of passkey registrations and assertions (WebAuthn Level 3, sections 7.1 and 7.2).
 //!
-//! Attestation is not requested, because it does not matter which device holds a passkey. A registration therefore accepts the public key
-//! that the signed-in user's browser reports, without further proof.
+//! Attestation is not requested, because it does not matter which device holds a passkey. A registration therefore
+//! accepts the public key that the signed-in user's browser reports, without further proof.
 //!
 //! A user could only lie about their own key, and organizations that allow only certain devices have an identity
 //! provider. Signature counters are ignored, because passkeys on several devices always send 0.
@@ -15,8 +15,8 @@ use sha2::{Digest, Sha256};
 use webpki::RawPublicKeyEntity;
 use webpki::ring::{ECDSA_P256_SHA256, ED25519, RSA_PKCS1_2048_8192_SHA256};
 
-/// The signature algorithms that Usher accepts for passkeys, each with its COSE identifier. In order of preference, they are ES256, EdDSA
-/// and RS256.
+/// The signature algorithms that Usher accepts for passkeys, each with its COSE identifier. In order of preference,
+/// they are ES256, EdDSA and RS256.
 pub const ALGORITHMS: [(i32, &dyn SignatureVerificationAlgorithm); 3] = [
     (-7, ECDSA_P256_SHA256),
     (-8, ED25519),
@@ -41,8 +41,8 @@ pub struct RelyingParty {
 }
 
 impl RelyingParty {
-    /// The relying party of the shop at `public_url`. `None` for an IP address, for which browsers create no passkeys; a loopback
-    /// address becomes `localhost`.
+    /// The relying party of the shop at `public_url`. `None` for an IP address, for which browsers create no passkeys;
+    /// a loopback address becomes `localhost`.
     pub fn of(public_url: &str) -> Option<Self> {
         let origin = Origin::parse(public_url)?;
         let origin = match origin.address() {
@@ -75,9 +75,9 @@ pub struct Ceremony<'a> {
 }
 
 impl Ceremony<'_> {
-    /// Validates the data that a browser has returned for a passkey: its purpose, the shop's origin, and that the device has verified its
-    /// owner. The signature is not checked here. Returns the challenge that the data contains. `kind` is the expected purpose:
-    /// `webauthn.create` for registering a passkey, or `webauthn.get` for using it.
+    /// Validates the data that a browser has returned for a passkey: its purpose, the shop's origin, and that the
+    /// device has verified its owner. The signature is not checked here. Returns the challenge that the data contains.
+    /// `kind` is the expected purpose: `webauthn.create` for registering a passkey, or `webauthn.get` for using it.
     pub fn check(&self, kind: &str, shop: &RelyingParty) -> Result<Vec<u8>, &'static str> {
         let client: ClientData =
             serde_json::from_slice(self.client_data).map_err(|_| "client_data is not what browsers write")?;
@@ -105,7 +105,8 @@ impl Ceremony<'_> {
             .map_err(|_| "the challenge is not in Base64")
     }
 
-    /// Whether `signature` is a valid signature of this ceremony's data by `public_key` (`SubjectPublicKeyInfo` in DER).
+    /// Whether `signature` is a valid signature of this ceremony's data by `public_key` (`SubjectPublicKeyInfo` in
+    /// DER).
     pub fn is_signed(&self, public_key: &[u8], signature: &[u8]) -> bool {
         let public_key = SubjectPublicKeyInfoDer::from(public_key);
         let Ok(key) = RawPublicKeyEntity::try_from(&public_key) else {

@@ -1,8 +1,8 @@
 //! Passkeys: adding them, removing them, and signing in with a passkey.
 //!
-//! The challenge that a passkey signs is an encrypted timestamp, so every node can check the challenge without storing it. To prevent
-//! replay attacks, each session records the challenge that started it. The same challenge cannot start a second session, even if an
-//! attacker re-encodes the signature or asks for another role.
+//! The challenge that a passkey signs is an encrypted timestamp, so every node can check the challenge without storing
+//! it. To prevent replay attacks, each session records the challenge that started it. The same challenge cannot start a
+//! second session, even if an attacker re-encodes the signature or asks for another role.
 
 pub(crate) mod ceremony;
 pub mod protection;
@@ -150,7 +150,8 @@ pub async fn add(context: &Context, caller: Caller, request: NewPasskey) -> Resu
     Ok(view)
 }
 
-/// Removes a passkey. Its device may be lost, and sessions do not record which passkey they have used, so all others with one end.
+/// Removes a passkey. Its device may be lost, and sessions do not record which passkey they have used, so all others
+/// with one end.
 pub async fn remove(context: &Context, caller: Caller, id: &str) -> Result<(), Problem> {
     check_change(context, &caller).await?;
     context.current_person(caller.person).await?;
@@ -183,8 +184,8 @@ fn relying_party(context: &Context) -> Result<RelyingParty, Problem> {
     })
 }
 
-/// Reads the account of `person` in order to check one of its passkeys. If the local replica does not list `passkey` for the account, the
-/// replica catches up and is read again, because another node may have just added the passkey.
+/// Reads the account of `person` in order to check one of its passkeys. If the local replica does not list `passkey`
+/// for the account, the replica catches up and is read again, because another node may have just added the passkey.
 async fn owner_of(context: &Context, person: BuyerId, passkey: &[u8]) -> Result<Person, Problem> {
     let known = context.current_person(person).await?;
     if known.passkeys.iter().any(|known| *known.id == *passkey) {

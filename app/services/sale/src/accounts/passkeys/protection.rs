@@ -1,7 +1,7 @@
 //! Rules that prevent a session from an emailed sign-in code from bypassing passkeys.
 //!
-//! Anyone with access to a person's mailbox can start a buyer's session. Such a session must not be able to replace the person's passkeys
-//! or erase the account, and thereby gain the person's staff role or access to their house.
+//! Anyone with access to a person's mailbox can start a buyer's session. Such a session must not be able to replace the
+//! person's passkeys or erase the account, and thereby gain the person's staff role or access to their house.
 
 use api_types::problem::{Code, Problem};
 use base::Context;
@@ -9,8 +9,9 @@ use base::identity::{Caller, Role};
 use catalogue::backend::{SYSTEM, read_people};
 use people::{PeopleCommand, Session, SessionId};
 
-/// Checks that the caller has signed in with a passkey, if the caller has a role that is protected by passkeys. Call this before adding or
-/// removing the caller's passkeys, so that access to the caller's mailbox is not enough to replace them.
+/// Checks that the caller has signed in with a passkey, if the caller has a role that is protected by passkeys. Call
+/// this before adding or removing the caller's passkeys, so that access to the caller's mailbox is not enough to
+/// replace them.
 ///
 /// # Errors
 /// `PASSKEY_REQUIRED` if the caller has a protected role and has not signed in with a passkey.
@@ -33,8 +34,8 @@ pub async fn require_passkey_if_protected(context: &Context, caller: &Caller) ->
     })
 }
 
-/// Checks that the caller may add or remove a passkey. The token of an ended session is still valid for some minutes, and must not get a
-/// new session through a new passkey.
+/// Checks that the caller may add or remove a passkey. The token of an ended session is still valid for some minutes,
+/// and must not get a new session through a new passkey.
 ///
 /// # Errors
 /// `SESSION_OVER`, or as [`require_passkey_if_protected`].

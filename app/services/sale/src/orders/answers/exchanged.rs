@@ -1,5 +1,5 @@
-//! Copying of attendee names and answers to checkout questions when tickets are exchanged for another date. An answer is copied to the new
-//! order only if the new event asks the same question.
+//! Copying of attendee names and answers to checkout questions when tickets are exchanged for another date. An answer
+//! is copied to the new order only if the new event asks the same question.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -36,7 +36,8 @@ pub async fn copy(
     save_answers(context, target, order.buyer, exchange.order, &answers).await
 }
 
-/// Maps answers to the ids of the identical questions of the event `target`. Answers without such a question are dropped.
+/// Maps answers to the ids of the identical questions of the event `target`. Answers without such a question are
+/// dropped.
 fn matching(answered: &Answered, record: &EventRecord, target: &EventRecord) -> Answered {
     let answer = |new: &Question| {
         let mut questions = record.details.questions.iter();

@@ -1,7 +1,7 @@
 //! Attendee names and answers to the organizer's questions, for an order and for each of its tickets.
 //!
-//! The buyer enters the names and answers while the seats are held. Required answers must be complete before the payment. The buyer can
-//! change them until the event begins, except for locked names ([`names::are_locked`]).
+//! The buyer enters the names and answers while the seats are held. Required answers must be complete before the
+//! payment. The buyer can change them until the event begins, except for locked names ([`names::are_locked`]).
 
 pub mod exchanged;
 pub mod names;
@@ -63,7 +63,8 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<Answers
     Ok(view(&Places::of(context, &record)?, order, &answers))
 }
 
-/// Saves the buyer's answers for an order and its tickets. After the checkout, they can be changed until the event begins.
+/// Saves the buyer's answers for an order and its tickets. After the checkout, they can be changed until the event
+/// begins.
 pub async fn change(
     context: &Context,
     caller: Caller,
@@ -140,8 +141,9 @@ pub async fn are_answered(context: &Context, order: &Order, places: PlaceMask) -
     Ok(chosen.any(|(leg, at)| known.of_seat(leg, at).is_some()))
 }
 
-/// Copies attendee names and answers to the two orders into which the reservation `before` was split, so that each name and answer stays
-/// with its seat. The order `part` has received the seats in `places`, and the order `rest` has received the remaining seats.
+/// Copies attendee names and answers to the two orders into which the reservation `before` was split, so that each name
+/// and answer stays with its seat. The order `part` has received the seats in `places`, and the order `rest` has
+/// received the remaining seats.
 pub async fn split_answers(
     context: &Context,
     record: &EventRecord,
@@ -168,8 +170,8 @@ pub async fn split_answers(
     Ok(())
 }
 
-/// Copies the names and answers of a held order to the order `new`. This is needed when a held order is replaced by an order that belongs
-/// to a different buyer.
+/// Copies the names and answers of a held order to the order `new`. This is needed when a held order is replaced by an
+/// order that belongs to a different buyer.
 pub(crate) async fn copy_answers(
     context: &Context,
     record: &EventRecord,
@@ -305,8 +307,8 @@ pub fn kind_of(order: &Order, (leg, ordinal): (usize, u8)) -> TicketKind {
     }
 }
 
-/// The organizer's questions that this order has to answer once, rather than for each ticket. A question is included only if it applies to
-/// at least one of the order's tickets, including returned ones.
+/// The organizer's questions that this order has to answer once, rather than for each ticket. A question is included
+/// only if it applies to at least one of the order's tickets, including returned ones.
 fn order_questions<'a>(record: &'a EventRecord, order: &'a Order) -> impl Iterator<Item = &'a Question> {
     record.details.order_questions().filter(move |question| {
         let mut legs = order.held_legs().into_iter();
@@ -317,8 +319,8 @@ fn order_questions<'a>(record: &'a EventRecord, order: &'a Order) -> impl Iterat
     })
 }
 
-/// The questions that the holder of a seat can answer. A locked name is not among them, so a ticket that the box office has sold without
-/// one does not keep its holder from changing other answers.
+/// The questions that the holder of a seat can answer. A locked name is not among them, so a ticket that the box office
+/// has sold without one does not keep its holder from changing other answers.
 pub fn questions_to_answer<'a>(
     record: &'a EventRecord,
     order: &Order,
@@ -329,8 +331,8 @@ pub fn questions_to_answer<'a>(
         .filter(move |question| !is_locked || question.kind != QuestionKind::Name)
 }
 
-/// Finds the first required question that has no answer, and returns the JSON path at which a request has to supply the answer. An example
-/// is `tickets[0].ID`, where `ID` is the question's id. `None` if no answer is missing.
+/// Finds the first required question that has no answer, and returns the JSON path at which a request has to supply the
+/// answer. An example is `tickets[0].ID`, where `ID` is the question's id. `None` if no answer is missing.
 fn missing(record: &EventRecord, order: &Order, answers: &StoredAnswers) -> Option<String> {
     let seats = seats(order).enumerate();
     let mut missing = seats.flat_map(|(at, (leg, seat))| {
@@ -347,8 +349,8 @@ fn missing(record: &EventRecord, order: &Order, answers: &StoredAnswers) -> Opti
     })
 }
 
-/// The time at which the answers and other personal data of an event's ticket holders are deleted. This is one year after the event. If the
-/// event is already over, it is one year after `now`.
+/// The time at which the answers and other personal data of an event's ticket holders are deleted. This is one year
+/// after the event. If the event is already over, it is one year after `now`.
 pub fn kept_until(record: &EventRecord, now: Timestamp) -> Timestamp {
     let details = &record.details;
     let end = details.ends_at.or(details.starts_at);
@@ -389,7 +391,8 @@ pub fn apply_answers(
     Ok(())
 }
 
-/// Whether `answer` is a valid answer to a question that asks for a name or for free text. It must be a single line of limited length.
+/// Whether `answer` is a valid answer to a question that asks for a name or for free text. It must be a single line of
+/// limited length.
 pub fn is_text_answer(answer: &str) -> bool {
     is_line(answer, ANSWER_CHARS_MAX)
 }
@@ -477,7 +480,8 @@ pub fn view(places: &Places<'_>, order: &Order, answers: &StoredAnswers) -> Answ
     }
 }
 
-/// Waits until the local replica of the people's store has applied every change that any node acknowledged before this call.
+/// Waits until the local replica of the people's store has applied every change that any node acknowledged before this
+/// call.
 pub async fn catch_up_with_people(context: &Context) -> Result<(), Problem> {
     let deadline = context.config.limits.deadline;
     Ok(context.backend.catch_up(SYSTEM, deadline).await?)

@@ -1,4 +1,5 @@
-//! Names that the box office enters on tickets, even at events that ask for none. A name is stored with the ticket's current holder.
+//! Names that the box office enters on tickets, even at events that ask for none. A name is stored with the ticket's
+//! current holder.
 //!
 //! At an event that is protected against resale, only the box office can change a name after the purchase.
 
@@ -29,8 +30,8 @@ pub const REQUEST_BYTES_MAX: usize = 128 << 10;
 /// A seat of an order: the number of its leg, and its index within that leg.
 pub type Seat = (usize, u8);
 
-/// Whether buyers and holders can no longer change the names of an order. An order that waits for a bank transfer counts as bought,
-/// because it could otherwise be resold and renamed for days.
+/// Whether buyers and holders can no longer change the names of an order. An order that waits for a bank transfer
+/// counts as bought, because it could otherwise be resold and renamed for days.
 pub fn are_locked(record: &EventRecord, order: &Order) -> bool {
     let is_bought = order.phase() != OrderPhase::Held || order.is_by_bank_transfer();
     record.details.has_resale_protection && is_bought
@@ -58,8 +59,8 @@ pub fn check_unlocked(
     Err(problem.at(format!("tickets[{at}].{}", id.unwrap_or_default())))
 }
 
-/// Whether a ticket without a name is admitted under the name in its holder's profile. People can rename their own accounts, so at a
-/// protected event only a profile counts that a clerk has entered.
+/// Whether a ticket without a name is admitted under the name in its holder's profile. People can rename their own
+/// accounts, so at a protected event only a profile counts that a clerk has entered.
 pub fn counts_profile_name(context: &Context, record: &EventRecord, holder: BuyerId, order: OrderId) -> bool {
     !record.details.has_resale_protection
         || read_people(&*context.backend, |people, _| people.customer(holder, order).is_some())
@@ -101,7 +102,8 @@ pub async fn change(
     report_correction(context, order.id).await
 }
 
-/// Stores the attendees' names for an order's tickets. `names` has one name for each ticket, in the same sequence as the order's seats.
+/// Stores the attendees' names for an order's tickets. `names` has one name for each ticket, in the same sequence as
+/// the order's seats.
 pub async fn set_names(
     context: &Context,
     record: &EventRecord,
@@ -135,8 +137,8 @@ pub async fn write(
     Ok(())
 }
 
-/// Reads the answers to the organizer's questions for all tickets of an order. For a transferred ticket, the answers of its current holder
-/// replace the buyer's answers.
+/// Reads the answers to the organizer's questions for all tickets of an order. For a transferred ticket, the answers of
+/// its current holder replace the buyer's answers.
 pub fn of_holders(context: &Context, order: &Order) -> Result<StoredAnswers, Problem> {
     let mut all = answers_of(context, order.buyer, order.id)?;
     for (leg, ordinal) in seats(order) {

@@ -67,9 +67,9 @@ pub(crate) async fn replace_answers(
     Ok(answers.count() < known.count())
 }
 
-/// A seat that stays keeps its answers. Among the other tickets, the second one of a product and a type gets the answers of the second
-/// one, whatever their price tiers and their positions in the orders are. The remaining answers go to other admissions, preferably of
-/// the same type.
+/// A seat that stays keeps its answers. Among the other tickets, the second one of a product and a type gets the
+/// answers of the second one, whatever their price tiers and their positions in the orders are. The remaining answers
+/// go to other admissions, preferably of the same type.
 fn matched(record: &EventRecord, old: &[AnsweredTicket], known: &StoredAnswers, order: &Order) -> StoredAnswers {
     let new = tickets_of(order);
     let admits = |it: &AnsweredTicket| {
@@ -105,8 +105,8 @@ fn still_valid(questions: &[&Question], answered: &Answered) -> Answered {
     valid
 }
 
-/// The index in `old` and the index in `new` of each ticket that stays. `rank` is lowest for the tickets that fit best, and `None` for
-/// those that do not fit. Tickets with the same rank are paired in their order.
+/// The index in `old` and the index in `new` of each ticket that stays. `rank` is lowest for the tickets that fit best,
+/// and `None` for those that do not fit. Tickets with the same rank are paired in their order.
 pub fn pair_tickets<T>(old: &[T], new: &[T], rank: impl Fn(&T, &T) -> Option<usize>) -> Vec<(usize, usize)> {
     let mut candidates = Vec::new();
     for (to, new) in new.iter().enumerate() {

@@ -16,25 +16,26 @@ use super::kept_until;
 use super::names::Seat;
 use crate::events::questions::id_text;
 
-/// The key under which a name that the box office has entered is stored among a ticket's answers. All other keys are question ids, which
-/// have eight digits and so cannot collide with this key.
+/// The key under which a name that the box office has entered is stored among a ticket's answers. All other keys are
+/// question ids, which have eight digits and so cannot collide with this key.
 pub const GIVEN_NAME: &str = "name";
 
-/// The key in `StoredAnswers` for the answers that apply to the whole order. The other keys identify single seats: `0.3` is the seat with
-/// index 3 in leg 0.
+/// The key in `StoredAnswers` for the answers that apply to the whole order. The other keys identify single seats:
+/// `0.3` is the seat with index 3 in leg 0.
 const ORDER_KEY: &str = "order";
 
 /// The answers for one ticket or for the order, by the id of their question.
 pub type Answered = BTreeMap<String, String>;
 
-/// The answers of an order's ticket holders. The key `0.3` stands for the seat with index 3 in leg 0. The type lacks `Debug` to keep
-/// personal data out of logs.
+/// The answers of an order's ticket holders. The key `0.3` stands for the seat with index 3 in leg 0. The type lacks
+/// `Debug` to keep personal data out of logs.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct StoredAnswers(BTreeMap<String, Answered>);
 
 impl StoredAnswers {
-    /// The answers for one seat. `leg` is the number of the leg in its order, and `ordinal` the seat's index in the leg.
+    /// The answers for one seat. `leg` is the number of the leg in its order, and `ordinal` the seat's index in the
+    /// leg.
     pub fn of_seat(&self, leg: usize, ordinal: u8) -> Option<&Answered> {
         self.0.get(&key(leg, ordinal))
     }
@@ -87,8 +88,9 @@ impl StoredAnswers {
         self.any_answer_to(event.name_questions().next())
     }
 
-    /// Returns the attendee's name from any ticket of the order; `None` if no ticket has a name. `name_question` is the id of the event's
-    /// question that asks for the name. [`Self::any_name`] does the same, but finds that id from the event.
+    /// Returns the attendee's name from any ticket of the order; `None` if no ticket has a name. `name_question` is the
+    /// id of the event's question that asks for the name. [`Self::any_name`] does the same, but finds that id from the
+    /// event.
     pub fn any_answer_to(&self, name_question: Option<u32>) -> Option<String> {
         let question = name_question.map(id_text).unwrap_or_default();
         let names = self.0.values();
@@ -96,7 +98,8 @@ impl StoredAnswers {
         names.next().cloned()
     }
 
-    /// Stores the holder's name for a ticket, even if the event asks for no names. An empty name deletes the stored one.
+    /// Stores the holder's name for a ticket, even if the event asks for no names. An empty name deletes the stored
+    /// one.
     pub fn set_name(&mut self, event: &EventRecord, seat: Seat, name: &str) {
         let mut answered = self.of_seat(seat.0, seat.1).cloned().unwrap_or_default();
         let key = name_question(event).unwrap_or_else(|| GIVEN_NAME.to_owned());

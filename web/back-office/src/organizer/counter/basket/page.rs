@@ -1,4 +1,5 @@
-//! `/organizer/counter`: the orders of a basket with their total, and after a payment the change and the orders that are not paid.
+//! `/organizer/counter`: the orders of a basket with their total, and after a payment the change and the orders that
+//! are not paid.
 
 use api_types::client::calls;
 use api_types::events::{EventView, ListQuery};

@@ -1,7 +1,7 @@
 //! The basket's form: one payment for all orders, and removing orders.
 //!
-//! Each order is paid by a request of its own, which can be repeated. The form names the orders and prices that the page has shown, so
-//! sending it again pays nothing else, and leads to the same change.
+//! Each order is paid by a request of its own, which can be repeated. The form names the orders and prices that the
+//! page has shown, so sending it again pays nothing else, and leads to the same change.
 
 use api_types::client::calls;
 use api_types::office::OfficePayRequest;

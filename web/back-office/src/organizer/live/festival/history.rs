@@ -327,8 +327,8 @@ fn chart(source: &Source<'_>, tickets: &[&Ticket<'_>], axis: &Axis, layers: &[La
     chart
 }
 
-/// The latest openings of products and ends of tiers, oldest first. Each has its step, the boundary of steps at which it is drawn, and
-/// its words.
+/// The latest openings of products and ends of tiers, oldest first. Each has its step, the boundary of steps at which
+/// it is drawn, and its words.
 fn notes(source: &Source<'_>, tickets: &[&Ticket<'_>], axis: &Axis) -> Vec<(usize, usize, String)> {
     let f = FestivalFigureTexts::of(source.language);
     let step_of = |at: &Option<String>| axis.step_of(source.local(at.as_deref()?).civil_date());

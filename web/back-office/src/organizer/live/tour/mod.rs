@@ -1,7 +1,7 @@
 //! `/organizer/events/{id}/tour`: the live page of all nights and phases of a tour. The id is that of any night.
 //!
-//! One phase is selected. The drawing, the queue, the controls and the limits in the table belong to it. Once all phases have
-//! ended, the controls are those of the whole tour.
+//! One phase is selected. The drawing, the queue, the controls and the limits in the table belong to it. Once all
+//! phases have ended, the controls are those of the whole tour.
 //!
 //! | module | contents |
 //! |---|---|
@@ -179,7 +179,8 @@ fn find<'a>(tour: &'a LiveTour, id: &str) -> Option<&'a LivePhase> {
     tour.phases.iter().find(|it| it.phase.phase_id == id)
 }
 
-/// The open phase, otherwise the next one, otherwise the last one. A phase that was paused after its opening is still open.
+/// The open phase, otherwise the next one, otherwise the last one. A phase that was paused after its opening is still
+/// open.
 fn current(tour: &LiveTour) -> Option<&LivePhase> {
     // Phases are sorted by their opening, so those that have opened come before the next one.
     let mut phases = tour.phases.iter();
