@@ -2,6 +2,7 @@
 
 mod alarms;
 mod architecture;
+mod comment_width;
 mod ledger_hooks;
 mod ledger_lists;
 mod manifests;

@@ -9,17 +9,17 @@ use std::path::{Component, Path, PathBuf};
 
 const PICTURE_EXTENSIONS: [&str; 6] = ["webp", "png", "jpg", "jpeg", "gif", "svg"];
 
-fn root() -> &'static Path {
+pub fn root() -> &'static Path {
     let parent = Path::new(env!("CARGO_MANIFEST_DIR")).parent();
     parent.expect("the workspace")
 }
 
-fn read(path: &Path) -> String {
+pub fn read(path: &Path) -> String {
     fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
 /// The files below `folder` with one of these extensions, without hidden and generated ones.
-fn files(folder: &Path, extensions: &[&str]) -> BTreeSet<PathBuf> {
+pub fn files(folder: &Path, extensions: &[&str]) -> BTreeSet<PathBuf> {
     let mut found = BTreeSet::new();
     for entry in fs::read_dir(folder).expect("a readable folder") {
         let entry = entry.expect("a readable entry");
