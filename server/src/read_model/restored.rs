@@ -14,9 +14,9 @@ use super::{codec, keys};
 use crate::machines::Replicas;
 use crate::shared_state::SharedState;
 
-/// An event with more sold seats in a shard is read from a copy of the ledger. Reading a seat under the lock takes over
-/// ten times as long as copying it, but a copy includes the shard's other events.
-const SEATS_UNDER_LOCK_MAX: u32 = 10_000;
+/// An event with more sold seats or orders in a shard is read from a copy of the ledger. Reading one under the lock
+/// takes over ten times as long as copying it, but a copy includes the shard's other events.
+const UNDER_LOCK_MAX: u32 = 10_000;
 
 /// It lives as long as one open database.
 #[derive(Default)]
@@ -82,7 +82,10 @@ fn add(
 }
 
 fn parts_of(ledger: &SharedState<Ledger>, event: EventId) -> Option<Vec<Part>> {
-    if ledger.read(|it, _, _| it.counts(event).sold) > SEATS_UNDER_LOCK_MAX {
+    let is_large = ledger.read(|it, _, _| {
+        it.counts(event).sold > UNDER_LOCK_MAX || it.orders_of(event).nth(UNDER_LOCK_MAX as usize).is_some()
+    });
+    if is_large {
         ledger.copy().0.event_parts(event)
     } else {
         ledger.read(|it, _, _| it.event_parts(event))
