@@ -28,7 +28,7 @@ const DISK_FULL_RETRY_INTERVAL: Duration = Duration::from_secs(1);
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(10);
 /// Rounds for which the same group comes first. A busy group must not starve the others, and a writer that lags must
 /// not load another segment in every round.
-const ROUNDS_PER_TURN: usize = 10;
+const ROUNDS_PER_TURN: usize = 40;
 
 /// Which database is written, and how often.
 pub struct Options {
