@@ -350,7 +350,7 @@ fn houses(people: &People, caller: &Caller) -> Vec<(HouseId, HouseRole)> {
     let own = people.own_house(caller.person);
     match houses.iter().position(|(house, _)| *house == own) {
         Some(at) => houses[..=at].rotate_right(1),
-        None if caller.session.is_some() && people.is_locked_out(own, caller.person) => {}
+        None if caller.key.is_none() && people.is_locked_out(own, caller.person) => {}
         None => houses.insert(0, (own, HouseRole::Everything)),
     }
     houses
