@@ -1,6 +1,7 @@
 //! A node's listeners, from the first request to the last: serves HTTP until the node is asked to stop or
 //! fails, then stops in good order.
 
+use std::pin::pin;
 use std::time::Duration;
 
 use axum::Router;
@@ -105,8 +106,9 @@ impl Server {
             }
             self.backend.drain();
             let noticed = Listeners::notice_by_proxies(&self.config);
-            let mails = timeout(MAILS_RECORDED_WITHIN, self.mail_gate.stop());
-            if failure.is_none() && mails.await.is_err() {
+            // It outlives its time limit, because dropping it would let further emails start.
+            let mut mails = pin!(self.mail_gate.stop());
+            if failure.is_none() && timeout(MAILS_RECORDED_WITHIN, &mut mails).await.is_err() {
                 tracing::warn!("emails are still being sent; the next leader can repeat them");
             }
             // Before the listeners close: requests that arrive meanwhile are forwarded to the new leaders.
