@@ -52,6 +52,10 @@ impl Encryption {
             return self.transfer();
         }
         let key_file = key_file_of(admin).await?;
+        print_line(&match &key_file {
+            Some(path) => format!("encrypting with {}", path.display()),
+            None => "not encrypting, because the nodes name no key".to_owned(),
+        });
         Transfer::new(key_file.as_deref()).map_err(|error| {
             CliError::Invalid(format!(
                 "the cluster encrypts its backups, but its key cannot be read here: {error}. Name a copy with \
