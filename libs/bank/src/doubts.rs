@@ -1,6 +1,6 @@
 //! Reasons why a table is not read until a clerk has confirmed its columns.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use jiff::civil::Date;
 use spreadsheets::Row;
@@ -16,10 +16,6 @@ use crate::values::{date, decimal_point, is_amount, is_booked, is_date, is_out, 
 const PLAUSIBLE_DAYS: i32 = 730;
 const MARK_CHARS_MAX: usize = 14;
 const MARKS_MAX: usize = 24;
-/// Of one column. One with more values has free text.
-const LABELS_MAX: usize = 8;
-/// A cell with more digits is a date, an account or an id.
-const LABEL_DIGITS_MAX: usize = 4;
 
 /// The order that reads all dates. If several do, it is the day first, unless another one gives more recent dates that
 /// are not after `latest`, or is the only one that stays before it.
@@ -77,55 +73,6 @@ pub(crate) fn possible_marks(layout: &Layout, reader: &Reader<'_>) -> BTreeSet<S
         }
     }
     marks
-}
-
-/// A cell's column and a short hash of its value, as in `2:a3f1`. Mappings store labels, so the hash (FNV-1a) must not
-/// change. It keeps names out of them. All dates, ids and amounts of a column have the same label.
-fn label(at: usize, cell: &str) -> String {
-    let digits = cell.bytes().filter(u8::is_ascii_digit).count();
-    let is_number = digits > LABEL_DIGITS_MAX || decimal_point(cell).is_some() && is_amount(cell);
-    let value = if is_number { String::new() } else { Mapping::key(cell) };
-    let mix = |hash: u32, byte: u8| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
-    let hash = value.bytes().fold(0x811c_9dc5, mix);
-    format!("{}:{:04x}", at + 1, (hash >> 16) ^ (hash & 0xffff))
-}
-
-/// The labels of one unread column, each with its first line. Free text has one more than [`LABELS_MAX`].
-pub(crate) struct Labels {
-    at: usize,
-    pub lines: BTreeMap<String, u64>,
-}
-
-impl Labels {
-    /// Whether confirmed files had only a few values in this column, and this one has another.
-    pub fn has_new(&self, mapping: &Mapping) -> bool {
-        let start = format!("{}:", self.at + 1);
-        let confirmed = mapping.directions.keys().filter(|it| it.starts_with(&start));
-        (1..=LABELS_MAX).contains(&confirmed.count())
-            && self.lines.keys().any(|it| !mapping.directions.contains_key(it))
-    }
-}
-
-/// The unread columns, if nothing else in the table shows a direction. A phrase, a digit or an empty cell in any of
-/// them can mean money out. Those with the fewest labels come first.
-pub(crate) fn unread_labels(layout: &Layout, reader: &Reader<'_>) -> Vec<Labels> {
-    let mut all = Vec::new();
-    if reader.has_direction() {
-        return all;
-    }
-    let mut rows = dated(layout, reader);
-    rows.retain(|(row, _)| matches!(reader.kind(*row), Ok(Kind::Booked(_)) | Err(_)));
-    for at in (0..layout.headings.len()).filter(|at| !reader.header.is_read(*at)) {
-        let mut lines = BTreeMap::new();
-        for (row, _) in &rows {
-            if lines.len() <= LABELS_MAX {
-                lines.entry(label(at, row.text(at))).or_insert(row.line);
-            }
-        }
-        all.push(Labels { at, lines });
-    }
-    all.sort_by_key(|it| it.lines.len());
-    all
 }
 
 /// The line of the first transaction that may be an unsigned debit, because earlier files had a usual word for money in

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use spreadsheets::Row;
 
 use crate::columns::Column;
-use crate::doubts::{unmarked_line, unread_labels};
+use crate::doubts::unmarked_line;
 use crate::layout::Layout;
 use crate::mapping::{Mapping, value_of};
 use crate::rows::{Kind, Reader};
@@ -57,11 +57,7 @@ pub(crate) fn overview(layout: &Layout, mut mapping: Mapping) -> Overview {
     let mut chosen = BTreeMap::new();
     let unmarked = unmarked_line(layout, &reader, &mapping);
     let unmarked = rows.iter().filter(|it| Some(it.0.line) == unmarked);
-    // Without directions, only another value in an unread column can reveal a debit.
-    let columns = unread_labels(layout, &reader).into_iter();
-    let varied = columns.flat_map(|it| it.lines.into_values());
-    let varied = varied.filter_map(|line| rows.iter().find(|it| it.0.line == line));
-    let preferred = unmarked.chain(varied).chain(of(true)).chain(of(false));
+    let preferred = unmarked.chain(of(true)).chain(of(false));
     for (row, is_out) in preferred.chain(rows.iter().take(SAMPLES)) {
         if chosen.len() < SAMPLES {
             let cell = |at| shortened(row.text(at), CELL_CHARS_MAX);

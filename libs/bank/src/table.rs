@@ -9,9 +9,7 @@ use jiff::civil::Date;
 use spreadsheets::{Row, Source};
 
 use crate::Iban;
-use crate::doubts::{
-    has_unread_debits, is_doubtful, possible_marks, unbooked_line, unmarked_line, unread_labels, unsigned_debit,
-};
+use crate::doubts::{has_unread_debits, is_doubtful, possible_marks, unbooked_line, unmarked_line, unsigned_debit};
 use crate::layout::{Layout, rating};
 use crate::mapping::{DateOrder, Mapping};
 use crate::overview::{Overview, overview};
@@ -22,8 +20,6 @@ use crate::values::iban_in;
 
 /// References that are taken from the other cells of one transaction.
 const ADDED_IDS_MAX: usize = 40;
-/// Labels that one confirmation adds to a mapping, whose stored size is limited.
-const ADDED_LABELS_MAX: usize = 64;
 
 /// The sheets of a file that have transactions.
 pub struct Tables {
@@ -67,18 +63,11 @@ impl Tables {
         dates_of(&self.layouts[0], mapping, latest)
     }
 
-    /// Notes in a stated mapping without directions which words and labels the lines have had that it reads as money
-    /// in. A later file with another one is then not read until a clerk has seen it.
+    /// Notes in a stated mapping without directions which words the lines have had that it reads as money in. A later
+    /// file with another word is then not read until a clerk has seen it.
     pub fn confirm(&self, mapping: &mut Mapping) {
         let layout = &self.layouts[0];
-        let reader = Reader::new(layout, mapping, None);
-        let (marks, mut labels) = (possible_marks(layout, &reader), Vec::new());
-        for column in unread_labels(layout, &reader) {
-            if labels.len() + column.lines.len() <= ADDED_LABELS_MAX {
-                labels.extend(column.lines.into_keys());
-            }
-        }
-        for mark in marks.into_iter().chain(labels) {
+        for mark in possible_marks(layout, &Reader::new(layout, mapping, None)) {
             mapping.directions.insert(mark, false);
         }
     }
@@ -138,11 +127,7 @@ fn read_sheet(
         Some(mapping) if !reading.is_stated && !reader.has_signs => {
             let marks = possible_marks(layout, &reader);
             let is_new = marks.iter().any(|it| mapping.directions.get(it) != Some(&false));
-            if is_new
-                || unread_labels(layout, &reader).iter().any(|it| it.has_new(mapping))
-                || has_unread_debits(layout, &reader)
-                || unmarked_line(layout, &reader, mapping).is_some()
-            {
+            if is_new || has_unread_debits(layout, &reader) || unmarked_line(layout, &reader, mapping).is_some() {
                 return Err(StatementError::Unconfirmed);
             }
         }

@@ -164,11 +164,6 @@ fn a_mapping_that_was_confirmed_without_a_debit_stops_at_the_first_one() {
         ("0", "50,50"),
         ("Gutschrift", "Ausgehende Überweisung"),
         ("Credit", ""),
-        ("Jóváírás", "Kimenő utalás"),
-        ("Jóváírás", ""),
-        ("Bejövő utalás", "Kimenő utalás"),
-        ("", "Kimenő utalás"),
-        ("1", "2"),
     ] {
         let sum = if credit == "0" { "0" } else { "50,50" };
         let first = open(&format!("When;Kind;Sum;Why\n12.03.2027;{credit};1200,00;REF"));
@@ -252,28 +247,4 @@ fn a_marked_debit_is_not_money_in_because_its_column_is_unused() {
         assert_eq!(error, "line 3: `D` is no valid mark for money in");
     }
     assert!(read("D;-7,00;Fee").is_ok());
-}
-
-#[test]
-fn ids_and_free_text_do_not_stop_a_confirmed_table_and_a_new_label_is_shown() {
-    let table = |day: u8, last: &str| {
-        let line = |it: u8| format!("{day}.03.2027;Bejövő utalás;7,00;REF;TX-{day}000{it};Ada {day} {it}\n");
-        let lines: String = (0..9).map(line).collect();
-        open(&format!("When;Kind;Sum;Why;Id;Who\n{lines}{last}"))
-    };
-    let mut mapping = Mapping {
-        columns: Mapping::parse_columns("1:date,3:amount,4:reference").expect("a list"),
-        ..Mapping::default()
-    };
-    table(12, "").confirm(&mut mapping);
-    assert!(mapping.directions.keys().all(|it| !it.contains("ada ")));
-    let stored = Reading {
-        mapping: Some(&mapping),
-        ..Reading::default()
-    };
-    assert!(table(13, "").read(stored).is_ok());
-    let debit = table(13, "13.03.2027;Kimenő utalás;7,00;REF;TX-130009;Ada");
-    assert_eq!(debit.read(stored), Err(StatementError::Unconfirmed));
-    let samples = debit.overview(stored).samples;
-    assert!(samples.iter().any(|it| it.cells[1] == "Kimenő utalás"));
 }
