@@ -94,7 +94,8 @@ pub(crate) fn unmarked_line(layout: &Layout, reader: &Reader<'_>, mapping: &Mapp
 /// The line and the mark of the first transaction that is read as money in, although an unread column of usual marks
 /// calls it a debit. If another such debit is read as money out, the signs decide, and this one is a correction.
 pub(crate) fn unsigned_debit<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Option<(u64, &'a str)> {
-    if reader.header.best(Column::Direction).is_some() {
+    let has = |column| reader.header.best(column).is_some();
+    if has(Column::Direction) || has(Column::Credit) && has(Column::Debit) {
         return None;
     }
     let mut rows = Vec::new();
@@ -149,9 +150,11 @@ pub(crate) fn unbooked_line<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Opti
     rows.retain(|(row, _)| matches!(reader.kind(*row), Ok(Kind::Booked(_))));
     for at in (0..layout.headings.len()).filter(|at| !reader.header.is_known(*at)) {
         let mut cells = rows.iter().map(|(row, _)| (row.line, row.text(at)));
-        if cells.clone().all(|it| is_booked(it.1).is_some())
-            && let Some(found) = cells.find(|it| is_booked(it.1) == Some(false))
-        {
+        let has_statuses = cells.clone().all(|it| is_booked(it.1).is_some())
+            || cells
+                .clone()
+                .any(|it| !it.1.is_empty() && is_booked(it.1) == Some(true));
+        if has_statuses && let Some(found) = cells.find(|it| is_booked(it.1) == Some(false)) {
             return Some(found);
         }
     }

@@ -175,5 +175,9 @@ impl Styles {
 fn class_of(selector: &str) -> Option<&str> {
     let mut parts = selector.rsplit(|it: char| it.is_whitespace() || it == '>');
     let last = parts.find(|it| !matches!(*it, "" | "td"))?;
+    // A rule with a condition on an ancestor does not apply to every element of its class.
+    if parts.any(|it| it.contains(['.', '#', '['])) {
+        return None;
+    }
     Some(last.split_once('.')?.1)
 }

@@ -155,7 +155,7 @@ fn a_named_style_of_ods_strikes_through() {
 fn a_class_of_html_strikes_through() {
     let _alone = alone();
     let page = "<html><style><!--.xl64 {color: red} .xl65\n{text-decoration: line-through}
-        .price s, tr.void > td {text-decoration: line-through}--></style><table>
+        .price s, tr.void .price, tr.void > td {text-decoration: line-through}--></style><table>
         <tr><td class=xl64>TK-1<tr><td class=xl65>TK-2<tr class='odd void'><td>TK-3<tr><td class=price>TK-4
         </table></html>";
     assert_eq!(

@@ -141,8 +141,10 @@ fn a_declined_line_is_not_booked_because_the_column_of_its_status_is_unused() {
         mapping: Some(&first),
         ..Reading::default()
     };
-    let error = tables.read(stored).expect_err("a refusal").to_string();
-    assert_eq!(error, "line 4: `Declined` is no valid status of a booked line");
+    for tables in [&tables, &open(&format!("{text}\n12.03.2027;7,00;REF;Unheard of"))] {
+        let error = tables.read(stored).expect_err("a refusal").to_string();
+        assert_eq!(error, "line 4: `Declined` is no valid status of a booked line");
+    }
     let second = mapping(&format!("{without},4:status"));
     assert_read(&tables, Some(&second), text);
 }
@@ -247,4 +249,19 @@ fn a_marked_debit_is_not_money_in_because_its_column_is_unused() {
         assert_eq!(error, "line 3: `D` is no valid mark for money in");
     }
     assert!(read("D;-7,00;Fee").is_ok());
+
+    // The mark of an overdrawn account's balance.
+    let apart = Mapping {
+        columns: Mapping::parse_columns("1:date,2:money_in,3:money_out,4:reference").expect("a list"),
+        ..Mapping::default()
+    };
+    let stated = Reading {
+        is_stated: true,
+        ..reading(&own, Some(&apart))
+    };
+    assert!(
+        open("When;In;Out;Why;Kind\n12.03.2027;1200,00;;REF;D")
+            .read(stated)
+            .is_ok()
+    );
 }
