@@ -56,12 +56,7 @@ impl Encryption {
             Some(path) => format!("encrypting with {}", path.display()),
             None => "not encrypting, because the nodes name no key".to_owned(),
         });
-        Transfer::new(key_file.as_deref()).map_err(|error| {
-            CliError::Invalid(format!(
-                "the cluster encrypts its backups, but its key cannot be read here: {error}. Name a copy with \
-                 --key-file, or use --key-file none for an unencrypted backup"
-            ))
-        })
+        Ok(Transfer::new(key_file.as_deref())?)
     }
 }
 

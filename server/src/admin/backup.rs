@@ -22,6 +22,7 @@ use raft_node::ReadError;
 use raft_node::backup::{ExportError, SnapshotFile};
 use raft_node::blobs::{BlobError, BlobKey, BlobKind};
 use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
 use super::access::{self, Route};
@@ -74,6 +75,28 @@ pub struct CommitIndexesView {
     /// The node's `backup.key_file`, as an absolute path. Releases before 0.7.0 do not name it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub key_file: Option<String>,
+    /// The [`key_id`] of each key in that file. Empty if the node cannot read it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub key_ids: Vec<String>,
+}
+
+/// Identifies a key of backups without revealing it.
+pub fn key_id(key: &[u8; 32]) -> String {
+    let hash = Sha256::new().chain_update(b"usher backup key id").chain_update(key);
+    catalogue::text::hex(&hash.finalize())
+}
+
+fn key_ids(key_file: &std::path::Path) -> Vec<String> {
+    match std::fs::read_to_string(key_file) {
+        Ok(text) => {
+            let keys = text.split_whitespace().filter_map(crate::root_secret::parse_hex);
+            keys.map(|key| key_id(&key)).collect()
+        }
+        Err(error) => {
+            tracing::warn!(%error, "backup.key_file cannot be read");
+            Vec::new()
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -171,6 +194,7 @@ async fn marks(State(backups): State<Arc<Backups>>, Query(query): Query<MarksQue
         release: env!("CARGO_PKG_VERSION").to_owned(),
         shards,
         groups,
+        key_ids: key_file.as_deref().map(key_ids).unwrap_or_default(),
         key_file: key_file.map(|it| it.display().to_string()),
     })
     .into_response()

@@ -25,6 +25,7 @@ use server::blobs::referenced;
 
 use super::chain::{self, Chain};
 use super::cluster_state::ClusterState;
+use super::encryption::Keys;
 use super::files::missing_file;
 use super::log_file::{self, Reader};
 use super::manifest::{
@@ -94,10 +95,23 @@ pub async fn create(dir: &Path, addresses: &[String], since: Option<&Path>) -> R
     created
 }
 
-/// The file with the key of the cluster's backups, on the machine of one of these nodes. `None` if they have no key.
+/// The file on this machine with the key of these nodes' backups. `None` if they have no key.
+///
+/// # Errors
+/// The path that the nodes name has no key here, or another one. A restore would not read such a backup.
 pub async fn key_file_of(addresses: &[String]) -> Result<Option<PathBuf>, BackupError> {
-    let nodes = Nodes::new(addresses)?;
-    Ok(nodes.commit_indexes().await?.key_file.map(PathBuf::from))
+    let Some((path, ids)) = Nodes::new(addresses)?.commit_indexes().await?.key_file else {
+        return Ok(None);
+    };
+    let why = match Keys::read(Path::new(&path)) {
+        Ok(keys) if keys.encrypts_with_one_of(&ids) => return Ok(Some(path.into())),
+        Ok(_) => format!("{path} has a key here that the nodes do not confirm"),
+        Err(error) => format!("its key cannot be read here: {error}"),
+    };
+    Err(BackupError::Invalid(format!(
+        "the cluster encrypts its backups, but {why}. Name a copy with --key-file, or use --key-file none for an \
+         unencrypted backup"
+    )))
 }
 
 /// Creates `dir` unless it exists and is empty. Returns whether it was created.

@@ -11,6 +11,7 @@ use std::path::Path;
 use ring::aead::{AES_256_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 use ring::hkdf::{HKDF_SHA256, Salt};
 use ring::rand::{SecureRandom, SystemRandom};
+use server::admin::backup::key_id;
 
 use super::BackupError;
 
@@ -59,6 +60,11 @@ impl Keys {
         let keys = keys.collect::<Option<Vec<_>>>().filter(|keys| !keys.is_empty());
         keys.map(Self)
             .ok_or_else(|| invalid("each line must be a key of 64 hex digits, as from `openssl rand -hex 32`"))
+    }
+
+    /// Whether the key that encrypts has one of these [`key_id`]s.
+    pub(super) fn encrypts_with_one_of(&self, ids: &[String]) -> bool {
+        ids.contains(&key_id(&self.0[0]))
     }
 
     pub(super) fn encrypt(&self, name: &str, from: &mut dyn Read, to: &mut dyn Write) -> io::Result<()> {
@@ -162,6 +168,14 @@ mod tests {
             assert!(decrypt("a", &encrypt(&plain)).expect("intact") == plain);
             assert!(encrypt(&plain) != encrypt(&plain), "each file has its own key");
         }
+    }
+
+    #[test]
+    fn the_nodes_must_have_the_key_that_encrypts() {
+        let of_nodes = [key_id(&[2; 32]), key_id(&[1; 32])];
+        assert!(Keys(vec![[1; 32]]).encrypts_with_one_of(&of_nodes));
+        assert!(!Keys(vec![[3; 32], [1; 32]]).encrypts_with_one_of(&of_nodes));
+        assert!(!Keys(vec![[1; 32]]).encrypts_with_one_of(&[]));
     }
 
     /// The file was written with Python's `cryptography`, from the format's description.

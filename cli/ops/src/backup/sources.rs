@@ -38,8 +38,9 @@ pub(super) struct CommitIndexes {
     /// The answer of the first node that replied.
     pub(super) view: CommitIndexesView,
     pub(super) groups: BTreeMap<u32, GroupSource>,
-    /// The first [`CommitIndexesView::key_file`] of any node that replied. A shard node may have none.
-    pub(super) key_file: Option<String>,
+    /// The first [`CommitIndexesView::key_file`] of any node that replied, with the ids of its keys. A shard node may
+    /// have none.
+    pub(super) key_file: Option<(String, Vec<String>)>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -108,7 +109,7 @@ impl Nodes {
         }
         let mut errors = BTreeMap::new();
         let (mut first, mut groups, mut incomplete) = (None, BTreeMap::new(), None);
-        let mut key_file: Option<String> = None;
+        let mut key_file: Option<(String, Vec<String>)> = None;
         while let Some((node, answer)) = answers.next().await {
             let view = match answer {
                 Ok(view) => view,
@@ -136,7 +137,12 @@ impl Nodes {
                     *chosen = offered;
                 }
             }
-            key_file = key_file.or_else(|| view.key_file.clone());
+            // A shard node can share the settings of the others without having their key.
+            if key_file.as_ref().is_none_or(|(_, ids)| ids.is_empty())
+                && let Some(path) = &view.key_file
+            {
+                key_file = Some((path.clone(), view.key_ids.clone()));
+            }
             let view = first.get_or_insert(view).clone();
             let Some(missing) = (0..=u32::from(view.shards)).find(|group| !groups.contains_key(group)) else {
                 let found = CommitIndexes {
