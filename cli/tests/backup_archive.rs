@@ -13,8 +13,10 @@ use http_client::{Connection, Request, bearer};
 use ops::backup::chain::Chain;
 use ops::backup::create::create;
 use ops::backup::cut::{self, Dependency};
+use ops::backup::location::Location;
 use ops::backup::reconcile::reconcile;
 use ops::backup::restore::restore;
+use ops::backup::transfer::Transfer;
 use ops::verify::offline;
 use ops::verify::online::{fetch, verify_nodes};
 use ops::verify::report::{Promise, VerificationReport};
@@ -300,6 +302,18 @@ async fn archived_events_are_backed_up_restored_reconciled_and_verified() {
     let names: Vec<_> = second.files.iter().map(|part| &part.file[..9]).collect();
     assert_eq!(names, ["archives-"; 3]);
     assert_every_cut_fits(&Chain::open(&later).unwrap());
+
+    // A backup that continued a damaged document could not be restored.
+    let document = full.join(&first.files[0].file);
+    let intact = std::fs::read(&document).unwrap();
+    std::fs::write(&document, b"damaged").unwrap();
+    let [to, since] = [root.path().join("refused"), later.clone()].map(Location::Dir);
+    let refused = Transfer::default()
+        .create(&to, &admins, Some(&since))
+        .await
+        .unwrap_err();
+    assert!(refused.to_string().contains(&first.files[0].file), "{refused}");
+    std::fs::write(&document, intact).unwrap();
 
     take_archives(&config.data_dir);
     let report = verify_nodes(&[config.admin], None, Duration::ZERO).await;

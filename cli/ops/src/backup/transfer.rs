@@ -12,6 +12,7 @@ use futures::{StreamExt, TryStreamExt, stream};
 use tempfile::TempDir;
 
 use super::BackupError;
+use super::chain::Chain;
 use super::create::{self, Created};
 use super::encryption::{self, DecryptError, Keys};
 use super::location::Location;
@@ -57,7 +58,8 @@ impl Transfer {
         (self.keys.is_none() && !is_encrypted).then_some(dir)
     }
 
-    /// Takes a backup like [`create::create`], to any location.
+    /// Takes a backup like [`create::create`], to any location. It checks all files of the backups that it continues,
+    /// because no schedule checks a manual chain.
     pub async fn create(
         &self,
         to: &Location,
@@ -68,7 +70,9 @@ impl Transfer {
         if let Some(dir) = self.in_place(to)
             && local_since != Some(None)
         {
-            return create::create(dir, addresses, local_since.flatten()).await;
+            let since = local_since.flatten();
+            since.map(Chain::open).transpose()?;
+            return create::create(dir, addresses, since).await;
         }
         let (parent, name) = to.split()?;
         if let Some(since) = since
@@ -88,9 +92,10 @@ impl Transfer {
         }
         let staging = temporary_dir()?;
         let since = match since {
-            Some(since) => Some(self.download_chain(since, staging.path(), is_state).await?),
+            Some(since) => Some(self.download_chain(since, staging.path(), |_| true).await?),
             None => None,
         };
+        since.as_deref().map(Chain::open).transpose()?;
         let dir = staging.path().join(name);
         let created = create::create(&dir, addresses, since.as_deref()).await?;
         self.upload_incomplete(&dir, to).await?;
@@ -297,7 +302,6 @@ pub(super) fn is_plain_name(name: &str) -> bool {
 mod tests {
     use super::*;
     use crate::backup::bucket::Bucket;
-    use crate::backup::chain::Chain;
 
     #[tokio::test]
     async fn an_uploaded_chain_can_be_downloaded_and_an_incomplete_upload_is_refused() {
