@@ -74,7 +74,7 @@ fn load_at_time(chain: &Chain, time: Timestamp) -> Result<ClusterState, BackupEr
             "the backup begins at {begin}. Name that time, or restore the backup before it (`usher backup list`)"
         ));
     }
-    let remaining = apply_until(&mut state, chain.all_entries()?, moment_ms).map_err(damaged)?;
+    let remaining = apply_until(&mut state, chain.all_entries()?, moment_ms, count_at_time).map_err(damaged)?;
     cut::make_consistent(&mut state, &remaining).map_err(damaged)?;
     if state.shards_in_catalogue() != chain.newest().manifest.shards {
         return invalid(
@@ -84,22 +84,33 @@ fn load_at_time(chain: &Chain, time: Timestamp) -> Result<ClusterState, BackupEr
     Ok(state)
 }
 
-/// Applies each group's entries up to the first one that is stamped after `moment_ms`, and returns the rest.
+/// The number of entries before the first one that is stamped after `moment_ms`.
+fn count_before_later(stamps: &[Option<u64>], moment_ms: u64) -> usize {
+    let is_due = |stamp: &&Option<u64>| stamp.is_none_or(|ms| ms <= moment_ms);
+    stamps.iter().take_while(is_due).count()
+}
+
+/// The number of entries that existed at a true time. Stamps fall only when a clock that was ahead is reset, so all
+/// entries before a stamp up to `moment_ms` are older than it, whatever their own stamps are.
+fn count_at_time(stamps: &[Option<u64>], moment_ms: u64) -> usize {
+    let last = stamps.iter().rposition(|stamp| stamp.is_some_and(|ms| ms <= moment_ms));
+    let last = last.unwrap_or(0);
+    last + count_before_later(&stamps[last..], moment_ms)
+}
+
+/// Applies as many of each group's entries as `count` finds for their stamps and `moment_ms`, and returns the rest.
 fn apply_until(
     state: &mut ClusterState,
     mut logs: BTreeMap<u32, Vec<LogEntry>>,
     moment_ms: u64,
+    count: fn(&[Option<u64>], u64) -> usize,
 ) -> Result<BTreeMap<u32, Vec<LogEntry>>, OfflineReplicaError> {
     for (&group, entries) in &mut logs {
-        let mut applied = 0;
-        for entry in entries.iter() {
-            if entry.stamped_ms()?.is_some_and(|stamped_ms| stamped_ms > moment_ms) {
-                break;
-            }
-            state.apply(group, entry)?;
-            applied += 1;
+        let stamps = entries.iter().map(LogEntry::stamped_ms);
+        let stamps = stamps.collect::<Result<Vec<_>, _>>()?;
+        for entry in entries.drain(..count(&stamps, moment_ms)) {
+            state.apply(group, &entry)?;
         }
-        entries.drain(..applied);
     }
     Ok(logs)
 }
@@ -125,7 +136,7 @@ fn load_at_entry(chain: &Chain, group: u32, index: u64) -> Result<ClusterState, 
         state.apply(group, entry).map_err(damaged)?;
     }
     let moment_ms = state.group(group).stamped_ms();
-    let mut remaining = apply_until(&mut state, all, moment_ms).map_err(damaged)?;
+    let mut remaining = apply_until(&mut state, all, moment_ms, count_before_later).map_err(damaged)?;
     let unmet = cut::make_consistent(&mut state, &remaining).map_err(damaged)?;
     let Some(dependency) = unmet.iter().find(|dependency| dependency.is_strict()) else {
         return Ok(state);
@@ -137,4 +148,19 @@ fn load_at_entry(chain: &Chain, group: u32, index: u64) -> Result<ClusterState, 
     Err(invalid(format!(
         "the cluster was never in this state, because {dependency}. The next entry that can be restored is {next}"
     )))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_time_after_the_reset_of_a_clock_includes_the_entries_of_its_jump() {
+        let stamps = [None, Some(10), Some(900), Some(910), Some(30), None, Some(40)];
+        let counts = [5, 10, 29, 30, 40].map(|moment_ms| count_at_time(&stamps, moment_ms));
+        assert_eq!(counts, [1, 2, 2, 6, 7]);
+        assert_eq!(count_at_time(&[], 10), 0);
+        // The other groups of `--at` stay within the jump.
+        assert_eq!(count_before_later(&stamps, 900), 3);
+    }
 }
