@@ -574,7 +574,7 @@ pub(crate) fn print_kept_admins(admins: &BTreeSet<(HouseId, BuyerId)>) {
     for (house, person) in admins {
         print_line(&format!(
             "WARNING: person {} was removed or demoted later, and is locked out of house {}, which now has no admin. \
-             `usher staff add ADDRESS --role organizer` lets that person in again, to invite a successor",
+             An operator can invite one (docs/operators/restore-reference.md#access)",
             catalogue::text::id(person.0),
             catalogue::text::id(house.0)
         ));
