@@ -118,6 +118,7 @@ async fn an_order_keeps_its_history_when_other_work_fills_the_audit_log_and_the_
         }
     };
     expect_lines("before it is indexed").await;
+    assert!(server.get(&path, &olga).await.expect(200)["incomplete"].is_null());
     let shard = text::parse_ticket(ticket).expect("an id").shard();
     index.catch_up(&server, SYSTEM).await;
     index.catch_up(&server, shard).await;

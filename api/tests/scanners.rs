@@ -302,7 +302,9 @@ async fn the_role_sale_hands_out_its_own_sale_after_the_audit_log_has_dropped_it
     let paid = server.post(&pay, &sue, json!({"method": "cash"})).await.expect(200);
     let ticket = format!("/api/v1/tickets/{}", paid["ticket_ids"][0].as_str().expect("an id"));
     fill_audit_log(server).await;
-    assert_eq!(server.get(&ticket, &sue).await.status, 404, "no read model");
+    let history = format!("/api/v1/organizer/orders/{id}/history");
+    server.get(&ticket, &sue).await.refused(503, "NOT_READY");
+    assert_eq!(server.get(&history, &sue).await.expect(200)["incomplete"], true);
     Index::install(server)
         .catch_up(server, catalogue::backend::SYSTEM)
         .await;

@@ -346,6 +346,10 @@ pub struct HistoryEntry {
 pub struct OrderHistory {
     /// Oldest first.
     pub history: Vec<HistoryEntry>,
+    /// Whether entries may be missing, because this node cannot read all of them now. Absent if not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub incomplete: bool,
     pub mail_to: MailToView,
     /// Whether the box office has created the order, and possibly the buyer's account with it.
     pub by_office: bool,

@@ -69,6 +69,7 @@ struct OrderPage {
     reservation: Option<ReservationPanel>,
     mail: OrderMail,
     days: Vec<Day>,
+    is_history_incomplete: bool,
     input: FormState,
     /// So that a second click adds no second note or payout.
     key: String,
@@ -176,6 +177,7 @@ impl OrderPage {
             r: ReceiptTexts::of(language),
             receipts,
             mail: OrderMail::of(shop, language, &history),
+            is_history_incomplete: history.incomplete,
             days: order_history::days(history.history, language, zone.unwrap_or_default()),
             input,
             key: shop.new_key(),

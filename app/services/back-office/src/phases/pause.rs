@@ -3,7 +3,7 @@
 use api_types::phases::{TourSaleAction, TourSaleRequest};
 use api_types::problem::Problem;
 use base::Context;
-use base::auth::audit::last_audit_record;
+use base::auth::audit::audit_records;
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
 use catalogue::{CatalogueCommand, EventRecord, text};
@@ -72,7 +72,8 @@ async fn has_own_pause(context: &Context, night: &EventRecord) -> Result<bool, P
     if night.plan.rules.sale != Sale::Paused {
         return Ok(false);
     }
-    let pause = last_audit_record(context, night.plan.event.0, PAUSE_ACTION).await?;
+    let pauses = audit_records(context, night.plan.event.0, Some(PAUSE_ACTION)).await;
+    let pause = pauses.or_failure()?.pop();
     Ok(pause.is_some_and(|it| it.entry.about != about(night)))
 }
 

@@ -60,37 +60,44 @@ impl Context {
     }
 }
 
-/// The newest audit record of one kind whose details contain an id.
-///
-/// # Errors
-/// The record may have left the state, and the read model does not answer.
-pub async fn last_audit_record(
-    context: &Context,
-    id: u128,
-    action: &'static str,
-) -> Result<Option<AuditRecord>, Problem> {
-    let about = text::id(id);
-    let is_wanted = |it: &&AuditRecord| it.entry.action == action && it.entry.about.contains(&about);
-    let (kept, is_complete) = read_catalogue(&*context.backend, |catalogue| {
-        let log = catalogue.audit_log();
-        let is_complete = log.records().next().is_none_or(|it| it.number == 1);
-        (log.records().rfind(is_wanted).cloned(), is_complete)
-    });
-    if kept.is_some() || is_complete {
-        return Ok(kept);
-    }
-    let indexed = query(context, move |history| history.audit_records(id, Some(action))).await?;
-    Ok(indexed.into_iter().max_by_key(|record| record.number))
+/// The result of [`audit_records`].
+pub struct AuditRecords {
+    /// Oldest first.
+    pub records: Vec<AuditRecord>,
+    /// Why records that have left the state may be missing.
+    pub failure: Option<Problem>,
 }
 
-/// The audit records whose details contain an id, oldest first. With `action`, only those of that kind. While the read
-/// model does not answer, only the newest are found. It is for the box office, which must not depend on the read model.
-pub async fn audit_records(context: &Context, id: u128, action: Option<&'static str>) -> Vec<AuditRecord> {
-    let mut records = context.backend.audit_records(&text::id(id));
+impl AuditRecords {
+    /// The records, for a decision that depends on whether there is one.
+    ///
+    /// # Errors
+    /// None was found, but the read model, which does not answer, may have one.
+    pub fn or_failure(self) -> Result<Vec<AuditRecord>, Problem> {
+        match self.failure {
+            Some(failure) if self.records.is_empty() => Err(failure),
+            _ => Ok(self.records),
+        }
+    }
+}
+
+/// The audit records whose details contain an id. With `action`, only those of that kind. The newest are found without
+/// the read model, so that the box office can go on while it does not answer.
+pub async fn audit_records(context: &Context, id: u128, action: Option<&'static str>) -> AuditRecords {
+    let (mut records, is_complete) = read_catalogue(&*context.backend, |catalogue| {
+        let log = catalogue.audit_log();
+        let is_complete = log.records().next().is_none_or(|it| it.number == 1);
+        (log.about(&text::id(id)), is_complete)
+    });
     records.retain(|record| action.is_none_or(|action| record.entry.action == action));
-    let indexed = query(context, move |history| history.audit_records(id, action)).await;
-    records.extend(indexed.unwrap_or_default());
+    let mut failure = None;
+    if !is_complete {
+        match query(context, move |history| history.audit_records(id, action)).await {
+            Ok(indexed) => records.extend(indexed),
+            Err(problem) => failure = Some(problem),
+        }
+    }
     records.sort_by_key(|record| record.number);
     records.dedup_by_key(|record| record.number);
-    records
+    AuditRecords { records, failure }
 }

@@ -33,10 +33,10 @@ async fn has_sold(context: &Context, caller: &Caller, id: OrderId) -> Result<boo
     let Some(order) = order.filter(|order| order.is_by_office()) else {
         return Ok(false);
     };
-    let records = audit::audit_records(context, id.0, Some("office.reserve")).await;
-    let held = held_tickets(context, &order, order.buyer)?;
-    Ok(held.len() == order.tickets().count()
-        && records
-            .first()
-            .is_some_and(|record| record.entry.actor == context.actor(caller)))
+    if held_tickets(context, &order, order.buyer)?.len() != order.tickets().count() {
+        return Ok(false);
+    }
+    let sales = audit::audit_records(context, id.0, Some("office.reserve")).await;
+    let sales = sales.or_failure()?;
+    Ok(sales.first().is_some_and(|it| it.entry.actor == context.actor(caller)))
 }

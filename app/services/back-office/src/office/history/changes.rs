@@ -1,4 +1,4 @@
-//! History entries that only the feed has. A node whose read model is being built shows the history without them.
+//! History entries that only the feed has. A history without them is marked as incomplete.
 
 use std::collections::BTreeMap;
 
@@ -15,6 +15,7 @@ pub struct Changes {
     pub paid_at: Option<Timestamp>,
     renewed_at: Vec<Timestamp>,
     passed_on_at: Vec<Timestamp>,
+    pub is_incomplete: bool,
 }
 
 pub async fn of(context: &Context, order: &Order) -> Changes {
@@ -24,7 +25,9 @@ pub async fn of(context: &Context, order: &Order) -> Changes {
     }
     let mut changes = Changes::default();
     for (shard, subjects) in subjects {
-        for (at, change) in lookup::changes(context, shard, subjects).await.lines {
+        let found = lookup::changes(context, shard, subjects).await;
+        changes.is_incomplete |= !found.is_complete;
+        for (at, change) in found.lines {
             match change {
                 Change::OrderPaid { .. } => changes.paid_at = Some(at),
                 Change::TicketRenewed { .. } => changes.renewed_at.push(at),

@@ -89,6 +89,7 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHi
         }
     };
     let log = staff::Log::of(context, found.id()).await;
+    let mut incomplete = !log.is_complete;
     let by_office = match &found {
         FoundOrder::Open(order) => {
             let changes = changes::of(context, order).await;
@@ -99,7 +100,8 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHi
             exchanges::add(context, &record, order, &mut entries)?;
             money::paid(context, &places, order, &log, &changes, &mut entries)?;
             changes::add(&changes, &mut entries);
-            staff::event_changes(context, order, &mut entries).await;
+            let has_event_changes = staff::event_changes(context, order, &mut entries).await;
+            incomplete |= changes.is_incomplete || !has_event_changes;
             if !is_walk_in(context, order) {
                 mail::add(context, &record, order, &mut entries);
             }
@@ -130,6 +132,7 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHi
         refund_holds: held.holds,
         disputed_origin: held.disputed_origin.map(|it| text::id(it.0)),
         history: entries.sorted(),
+        incomplete,
         mail_to,
         by_office,
         by_bank_transfer: matches!(&found, FoundOrder::Open(order) if order.is_by_bank_transfer()),

@@ -2,7 +2,7 @@
 
 use api_types::problem::Problem;
 use base::Context;
-use base::auth::audit;
+use base::auth::audit::{self, AuditRecords};
 use catalogue::{Actor, AuditRecord, text};
 use ledger::orders::Order;
 use ledger::{BuyerId, OrderId, Timestamp};
@@ -15,8 +15,13 @@ use crate::office::order_file::open_note;
 /// Changes of a reservation that its history follows back.
 const REPLACED_MAX: usize = 50;
 
-/// The records about an order, oldest first.
-pub struct Log(Vec<Record>);
+/// The records about an order.
+pub struct Log {
+    /// Oldest first.
+    records: Vec<Record>,
+    /// False if older ones may be missing, because the read model does not answer.
+    pub is_complete: bool,
+}
 
 pub struct Record {
     pub at: Timestamp,
@@ -28,18 +33,19 @@ pub struct Record {
 
 impl Log {
     pub async fn of(context: &Context, order: OrderId) -> Self {
-        let records = with_replaced(context, order).await.into_iter();
+        let (records, is_complete) = with_replaced(context, order).await;
         let record = |record: AuditRecord| Record {
             at: record.at,
             by: name(context, &record.entry.actor),
             action: record.entry.action,
             about: record.entry.about,
         };
-        Self(records.map(record).collect())
+        let records = records.into_iter().map(record).collect();
+        Self { records, is_complete }
     }
 
     fn reserved(&self) -> Option<&Record> {
-        let mut records = self.0.iter();
+        let mut records = self.records.iter();
         records.find(|record| record.action == "office.reserve")
     }
 
@@ -49,7 +55,7 @@ impl Log {
 
     /// When a reservation that was changed since was first made.
     pub fn first_reserved_at(&self) -> Option<Timestamp> {
-        self.0.iter().find(|it| it.action == "reservation.change")?;
+        self.records.iter().find(|it| it.action == "reservation.change")?;
         Some(self.reserved()?.at)
     }
 
@@ -59,16 +65,17 @@ impl Log {
 
     /// The record of tickets that were given away.
     pub fn given_away(&self) -> Option<&Record> {
-        let mut records = self.0.iter();
+        let mut records = self.records.iter();
         records.find(|record| record.action == "office.pay" && record.about.ends_with(" free"))
     }
 }
 
-/// The records about an order, and about the reservations that it has replaced.
-async fn with_replaced(context: &Context, mut order: OrderId) -> Vec<AuditRecord> {
-    let mut all = Vec::new();
+/// The records about an order, and about the reservations that it has replaced, and whether they are complete.
+async fn with_replaced(context: &Context, mut order: OrderId) -> (Vec<AuditRecord>, bool) {
+    let (mut all, mut is_complete) = (Vec::new(), true);
     for _ in 0..=REPLACED_MAX {
-        let records = audit::audit_records(context, order.0, None).await;
+        let AuditRecords { records, failure } = audit::audit_records(context, order.0, None).await;
+        is_complete &= failure.is_none();
         let into = format!(" into {}", text::id(order.0));
         let mut changes = records.iter().filter(|it| it.entry.action == "reservation.change");
         let earlier = changes.find_map(|it| text::parse_order(it.entry.about.strip_suffix(into.as_str())?));
@@ -78,7 +85,7 @@ async fn with_replaced(context: &Context, mut order: OrderId) -> Vec<AuditRecord
     }
     all.sort_by_key(|record| record.number);
     all.dedup_by_key(|record| record.number);
-    all
+    (all, is_complete)
 }
 
 /// The person or the key behind a record.
@@ -92,7 +99,7 @@ fn name(context: &Context, actor: &Actor) -> Option<String> {
 
 /// Adds the actions that staff have requested. Their results are read from the order itself.
 pub fn requests(log: &Log, entries: &mut Entries) {
-    for record in &log.0 {
+    for record in &log.records {
         let kind = match record.action.as_str() {
             "order.refund" => "refund_asked",
             "order.mail" => "mail_asked",
@@ -116,18 +123,20 @@ pub fn requests(log: &Log, entries: &mut Entries) {
     }
 }
 
-/// Changes of the event since the order was opened, if people with tickets were told of any.
-pub async fn event_changes(context: &Context, order: &Order, entries: &mut Entries) {
+/// Changes of the event since the order was opened, if people with tickets were told of any. Returns whether they are
+/// complete.
+pub async fn event_changes(context: &Context, order: &Order, entries: &mut Entries) -> bool {
     let record = context.backend.event(order.event);
     if record.is_none_or(|record| record.plan.rules.notice == 0) {
-        return;
+        return true;
     }
-    let records = audit::audit_records(context, order.event.0, Some("event.change")).await;
+    let AuditRecords { records, failure } = audit::audit_records(context, order.event.0, Some("event.change")).await;
     let changes = records.iter().filter(|record| record.at > order.ordered_at());
     for change in changes {
         let by = name(context, &change.entry.actor);
         entries.add(change.at, "event_changed", |entry| entry.by = by);
     }
+    failure.is_none()
 }
 
 pub fn notes(context: &Context, file: &OrderFile, entries: &mut Entries) -> Result<(), Problem> {

@@ -42,7 +42,9 @@ impl<'a> Request<'a> {
     ) -> Result<(), Problem> {
         let (context, deadline) = (self.context, self.context.config.limits.deadline);
         context.backend.catch_up(SYSTEM, deadline).await?;
-        let known = audit::audit_records(context, order.0, Some(action)).await;
+        // A failure must not stop all reservations. At worst, a repetition that comes thousands of records later is
+        // recorded again.
+        let known = audit::audit_records(context, order.0, Some(action)).await.records;
         if known.iter().any(|record| record.entry.about == about) {
             return Ok(());
         }
