@@ -370,6 +370,37 @@ async fn the_changes_name_the_type_of_a_ticket_that_is_newer_than_the_list() {
     assert_eq!(types, ["Full", "Reduced"]);
 }
 
+#[tokio::test]
+async fn a_lagging_replica_of_the_order_does_not_make_a_reduced_ticket_an_ordinary_one() {
+    let mut evening = Evening::new().await;
+    let section = |name| json!({"name": name, "rows": 2, "seats_per_row": 9, "price": 1_000, "type_prices": [500]});
+    let with_types = |event: &mut Value| {
+        event["ticket_types"] = json!([{"name": "Full"}, {"name": "Reduced"}]);
+        event["sections"] = json!(["A", "B", "C"].map(section));
+    };
+    evening.event = evening.server.event(with_types).await;
+    let (server, phone) = (&evening.server, evening.phone("North").await);
+    // The first order decides the home of the second.
+    let (_, first) = server.buy(&evening.event, &evening.buyer, ["A-1-1"]).await;
+    let shard_of = |ticket: &str| text::parse_ticket(ticket).expect("an id").shard();
+    let home = shard_of(&first[0]);
+    let list = server.get("/api/v1/gate/tickets", &phone).await.expect(200);
+    let lag = server.backend.lag_later(home, 0);
+    let wanted = json!({
+        "seat_ids": ["B-1-1"],
+        "ticket_types": [{"place": "B-1-1", "ticket_type": "Reduced", "count": 1}],
+    });
+    let (_, second) = server.buy(&evening.event, &evening.buyer, wanted).await;
+    assert_ne!(shard_of(&second[0]), home);
+    let cursor = list["cursor"].as_str().expect("a cursor");
+    let path = format!("/api/v1/gate/changes?after={cursor}");
+    lag();
+    let sold = server.get(&path, &phone).await.expect(200)["changes"][0].clone();
+    assert!(sold[1] == "sold" && sold[6].is_null(), "{sold}");
+    server.backend.has_caught_up(home);
+    assert_eq!(server.get(&path, &phone).await.expect(200)["changes"][0][6], "Reduced");
+}
+
 /// A stolen phone has only the list. Whoever has scanned a ticket can open its entry.
 #[tokio::test]
 async fn the_list_for_doors_names_nobody_without_their_code() {

@@ -1,5 +1,7 @@
 //! The feed of ticket changes that scanners follow.
 
+use std::collections::BTreeSet;
+
 use api_types::gate::{ChangesAnswer, ChangesQuery, Details, DoorCount, DoorQuery, Holder};
 use api_types::problem::{Code, Problem};
 use base::Context;
@@ -21,7 +23,7 @@ use serde_json::{Value, json};
 use super::door::{Door, Passed};
 use super::holder::{mark_if_test, shown_type};
 use super::imported_details::open_details;
-use super::known_tickets::KnownTicket;
+use super::known_tickets::{KnownTicket, catch_up_for_types};
 use super::list::{cursor_ending, cursor_text, parse_cursor};
 use super::terms::Terms;
 use crate::history::feed::ShardPage;
@@ -54,6 +56,16 @@ pub async fn list(context: &Context, caller: Caller, asked: ChangesQuery) -> Res
             *next = last.number + 1;
             more |= *next < page.kept.end;
         }
+        let mut homes = BTreeSet::new();
+        for change in page.lines.iter().filter_map(FeedLine::change) {
+            if let Change::SeatsSold(seats) = change
+                && change.event() == event.plan.event
+            {
+                homes.insert(seats.leg.order.home());
+            }
+        }
+        homes.remove(&of);
+        catch_up_for_types(context, &event, homes).await;
         for change in page.lines.iter().filter_map(FeedLine::change) {
             add(context, &event, has_days, of, change, &mut changes)?;
         }
@@ -161,7 +173,7 @@ fn type_of(context: &Context, event: &EventRecord, ticket: TicketId) -> Result<O
     let Some(known) = KnownTicket::find(context, event, ticket)? else {
         return Ok(None);
     };
-    let own = known.sold_here();
+    let own = known.sold_here().filter(|_| !known.lacks_type);
     let mut holder = Holder {
         ticket_type: own.and_then(|(ticket, kind)| shown_type(event, ticket, kind)),
         ..Holder::default()

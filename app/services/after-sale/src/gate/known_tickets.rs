@@ -1,8 +1,9 @@
 //! All tickets of an event, those that another system has sold included, for doors and for lists.
 
 use std::cell::OnceCell;
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
+use std::time::Duration;
 
 use api_types::gate::{Details, Holder};
 use api_types::problem::Problem;
@@ -12,11 +13,12 @@ use base::keys::code::ShortCode;
 use base::people::profile::Profile;
 use base::pools::SharedResults;
 use catalogue::EventRecord;
+use futures::future::join_all;
 use ledger::gate::{Effect, ImportedRecord, Question, decide};
 use ledger::outcome::ScanResult;
 use ledger::scan::{FirstEntry, Movement, RecordedScan, Scan};
 use ledger::seats::{EventTickets, ListedTicket, Ticket, TicketState};
-use ledger::{BuyerId, EventId, LegKey, OrderId, SectionNo, ShardId, TicketId};
+use ledger::{BuyerId, EventId, Ledger, LegKey, OrderId, SectionNo, ShardId, TicketId};
 use sale::orders::answers::names::counts_profile_name;
 use sale::tickets::forms::{CodeForms, code_forms};
 
@@ -76,7 +78,7 @@ impl EventCopy {
                 leg: listed.ticket.leg,
             };
             let kind = types.get(&(leg, listed.ticket.ordinal)).copied();
-            KnownTicket::sold(listed, kind.unwrap_or(0))
+            KnownTicket::sold(listed, Some(kind.unwrap_or(0)))
         });
         let imported = std::mem::take(&mut self.imported).into_iter();
         let reader = self.reader.take();
@@ -102,6 +104,35 @@ pub(super) async fn shared_list<T: Send + Sync + 'static>(
     list.await
 }
 
+/// Waits briefly for the local replicas of these shards, if the event has ticket types. A ticket's type is stored with
+/// its order, whose shard can lag behind the ticket's. The doors go on without a shard that does not answer.
+pub(super) async fn catch_up_for_types(context: &Context, event: &EventRecord, shards: BTreeSet<ShardId>) {
+    /// Well below the time after which a phone decides a scan by itself.
+    const WAIT: Duration = Duration::from_millis(300);
+    if event.details.ticket_types.is_empty() {
+        return;
+    }
+    let waits = Vec::from_iter(shards.into_iter().map(|shard| context.backend.catch_up(shard, WAIT)));
+    for result in join_all(waits).await {
+        if let Err(error) = result {
+            tracing::debug!(?error, "scanners may lack the types of the newest tickets");
+        }
+    }
+}
+
+/// The type of a ticket, from the ledger of its order; `None` if that does not have the sale.
+fn type_at_home(ledger: &Ledger, ticket: &Ticket) -> Option<u8> {
+    let order = ledger.order(ticket.order).filter(|order| order.is_sold())?;
+    let leg = usize::from(ticket.leg);
+    // The ticket of another shard exists before that shard has reported the sale.
+    let is_unreported = leg < order.legs.len() && order.leg_tickets(leg).is_empty();
+    let price = match order.ticket_price(ticket.id) {
+        None if is_unreported => order.seat_price(leg, ticket.ordinal),
+        price => price,
+    };
+    Some(price?.ticket_type)
+}
+
 pub struct KnownTicket {
     pub id: TicketId,
     pub is_void: bool,
@@ -109,6 +140,8 @@ pub struct KnownTicket {
     pub revision: u16,
     /// Oldest first.
     pub scans: Vec<RecordedScan>,
+    /// The local replica of the order's shard is missing, or does not have the sale yet. Scanners then get no type.
+    pub(super) lacks_type: bool,
     origin: Origin,
 }
 
@@ -122,15 +155,16 @@ enum Origin {
 }
 
 impl KnownTicket {
-    fn sold(listed: ListedTicket, ticket_type: u8) -> Self {
+    fn sold(listed: ListedTicket, ticket_type: Option<u8>) -> Self {
         Self {
             id: listed.ticket.id,
             is_void: listed.ticket.state == TicketState::Void,
             revision: listed.revision,
             scans: listed.scans,
+            lacks_type: ticket_type.is_none(),
             origin: Origin::Sold {
                 ticket: listed.ticket,
-                ticket_type,
+                ticket_type: ticket_type.unwrap_or(0),
             },
         }
     }
@@ -142,6 +176,7 @@ impl KnownTicket {
             is_void: record.ticket.is_void,
             revision: 0,
             scans: record.scans,
+            lacks_type: false,
             origin: Origin::Imported(record.ticket.details, section.map(SectionNo)),
         }
     }
@@ -160,11 +195,11 @@ impl KnownTicket {
         })?;
         Ok(match found {
             (Some(listed), _) => {
-                let order = listed.ticket.order;
-                let ticket_type = match context.read(order.home(), |ledger, _| ledger.order(order)?.ticket_price(id)) {
-                    Ok(Some(price)) => price.ticket_type,
+                let ticket = &listed.ticket;
+                let ticket_type = match context.read(ticket.order.home(), |ledger, _| type_at_home(ledger, ticket)) {
+                    Ok(Some(ticket_type)) => Some(ticket_type),
                     // The doors go on without a replica of the order's shard.
-                    Ok(None) | Err(_) => 0,
+                    Ok(None) | Err(_) => None,
                 };
                 Some(Self::sold(listed, ticket_type))
             }
@@ -273,11 +308,13 @@ impl<'a> Opener<'a> {
                     let counts = counts_profile_name(context, record, ticket.buyer, ticket.order);
                     buyer.as_ref().filter(|_| counts)?.name.clone()
                 });
+                let mut shown = holder(self.places, ticket, *ticket_type);
+                shown.name = named;
+                if known.lacks_type {
+                    shown.ticket_type = None;
+                }
                 Some(OpenedTicket {
-                    holder: Holder {
-                        name: named,
-                        ..holder(self.places, ticket, *ticket_type)
-                    },
+                    holder: shown,
                     email: buyer.as_ref().map(|buyer| buyer.email.clone()),
                     buyer_name: buyer.as_ref().and_then(|buyer| buyer.name.clone()),
                     short_code,

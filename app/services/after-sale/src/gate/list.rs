@@ -24,7 +24,7 @@ use serde_json::{Value, json};
 
 use super::door::{Door, DoorNames, shards};
 use super::holder::mark_if_test;
-use super::known_tickets::{EventCopy, KnownTicket, Opener, shared_list};
+use super::known_tickets::{EventCopy, KnownTicket, Opener, catch_up_for_types, shared_list};
 use super::list_cache::{TicketList, TicketLists};
 use super::terms::{NO_SECTION, Terms, is_donation};
 use crate::feed::ClusterMark;
@@ -55,6 +55,8 @@ pub async fn gzipped_document(
     query: &DoorQuery,
 ) -> Result<Bytes, Problem> {
     let door = Door::of(context, caller, query)?;
+    let homes = context.router()?.shards().collect();
+    catch_up_for_types(context, &door.event, homes).await;
     Ok(tickets(context, lists, &door.event).await?.gzipped.clone())
 }
 

@@ -1,6 +1,6 @@
 //! Recording of scans. Admission is decided in the log.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::gate::{DoorQuery, ScanKind, ScanRequest, ScanView, ScansAnswer, ScansRequest};
 use api_types::problem::Problem;
@@ -19,7 +19,7 @@ use sale::tickets::shown_code::code_key;
 use super::door::{Door, Passed, shards};
 use super::handle::Handles;
 use super::holder::mark_if_test;
-use super::known_tickets::{KnownTicket, Opener};
+use super::known_tickets::{KnownTicket, Opener, catch_up_for_types};
 use super::list_cache::TicketLists;
 use super::read_code::{self, CodeContent};
 use super::terms::{Terms, is_extra};
@@ -211,15 +211,21 @@ impl Batch {
     }
 }
 
-/// Without the ticket's section, its days and its kind would not be checked. So at an event with areas, a replica that
-/// lags catches up.
+/// Without the ticket's section, its days and its kind would not be checked, and without its type, the steward would
+/// ask for no proof. So at an event with areas or ticket types, a replica that lags catches up.
 async fn find_ticket(context: &Context, event: &EventRecord, id: TicketId) -> Result<Option<KnownTicket>, Problem> {
-    let known = KnownTicket::find(context, event, id)?;
-    if known.is_some() || !event.plan.has_areas() || !shards(event).contains(&id.shard()) {
-        return Ok(known);
+    let mut known = KnownTicket::find(context, event, id)?;
+    let is_needed = event.plan.has_areas() || !event.details.ticket_types.is_empty();
+    if known.is_none() && is_needed && shards(event).contains(&id.shard()) {
+        let deadline = context.config.limits.deadline;
+        context.backend.catch_up(id.shard(), deadline).await?;
+        known = KnownTicket::find(context, event, id)?;
     }
-    let deadline = context.config.limits.deadline;
-    context.backend.catch_up(id.shard(), deadline).await?;
+    let untyped = known.as_ref().filter(|it| it.lacks_type && !it.is_void);
+    let Some(order) = untyped.and_then(KnownTicket::order) else {
+        return Ok(known);
+    };
+    catch_up_for_types(context, event, BTreeSet::from([order.home()])).await;
     KnownTicket::find(context, event, id)
 }
 

@@ -1,7 +1,7 @@
 //! Valid tickets whose money has gone back to the buyer ([`ledger::Ledger::unpaid_tickets`]).
 //!
 //! Their orders can be in any shard. Only the local replicas are read, and a missing one counts as having no such
-//! ticket, so a door never waits for the shard of an order.
+//! ticket, so a door does not wait for the shard of an order.
 
 use api_types::problem::Problem;
 use base::Context;
