@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use catalogue::feed::FeedLine;
-use ledger::ShardId;
+use ledger::{OrderId, ShardId};
 
 use super::holds::{self, Holds};
 use super::{histories, lists};
@@ -50,8 +50,8 @@ impl Batch {
         }
     }
 
-    pub fn add(&mut self, group: ShardId, line: &FeedLine, holds: &Holds) {
-        lists::put(self, holds, group, line);
+    pub fn add(&mut self, group: ShardId, line: &FeedLine, holds: &Holds, is_renewable: impl Fn(OrderId) -> bool) {
+        lists::put(self, holds, group, line, is_renewable);
         histories::put(&mut self.lines, group, line);
         self.added = line.number;
     }

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use catalogue::feed::FeedError;
-use ledger::{ShardId, shard_generation};
+use ledger::{OrderId, ShardId, shard_generation};
 use raft_node::Client;
 use raft_node::feed::Feed;
 
@@ -140,9 +140,14 @@ impl Follower {
         match feed::read(&self.feed, self.group, batch.added + 1, limit).await {
             Ok(lines) if !lines.is_empty() => {
                 self.unavailable_since = None;
+                let ledger = replicas.ledgers.get(self.group);
+                let is_renewable = |order: OrderId| {
+                    let ledger = ledger.as_ref();
+                    ledger.is_some_and(|it| it.read(|it, _, _| it.expired_reservation(order).is_some()))
+                };
                 let added = slot.with(|store| {
                     for line in &lines {
-                        batch.add(self.group, line, &store.holds);
+                        batch.add(self.group, line, &store.holds, is_renewable);
                     }
                     Ok(())
                 });

@@ -18,12 +18,12 @@ use super::holds::{Changes, Holds};
 use super::store::{Store, StoreError};
 use super::{codec, keys};
 
-/// An order that ends unpaid within this time leaves its buyer's list. Reservations of the box office and for bank
-/// transfers last longer, and the links in their emails need the list (ADR 0113).
+/// An order that ends unpaid within this time leaves its buyer's list, unless it is a reservation that can be renewed.
+/// The links in earlier emails find that through the list (ADR 0113).
 const SHORT_HOLD_MS_MAX: u64 = 3_600_000;
 
-/// Adds a fact of a group, if it changes a list.
-pub fn put(batch: &mut Batch, holds: &Holds, shard: ShardId, line: &FeedLine) {
+/// Adds a fact of a group, if it changes a list. Facts do not say which ended orders are renewable reservations.
+pub fn put(batch: &mut Batch, holds: &Holds, shard: ShardId, line: &FeedLine, is_renewable: impl Fn(OrderId) -> bool) {
     let Some(change) = line.change() else {
         return;
     };
@@ -49,7 +49,7 @@ pub fn put(batch: &mut Batch, holds: &Holds, shard: ShardId, line: &FeedLine) {
         Change::OrderClosed { order, why } => {
             let opened_at = end_hold(&mut batch.holds, holds, order);
             let was_short = opened_at.is_some_and(|at| line.at.since_ms(at) <= SHORT_HOLD_MS_MAX);
-            if was_short && !batch.stores_holds {
+            if was_short && !batch.stores_holds && !is_renewable(order.order) {
                 return;
             }
             (order, line.at, Some(*why))

@@ -86,12 +86,12 @@ async fn unpaid_orders_are_listed_without_being_stored_also_after_a_restart() {
 }
 
 #[test]
-fn an_order_that_ends_unpaid_is_stored_if_it_was_more_than_a_short_hold() {
+fn an_order_that_ends_unpaid_is_stored_if_it_was_a_reservation_or_more_than_a_short_hold() {
     let OpenOrder {
         order, event, buyer, ..
     } = open(0);
     let (order, why) = (OrderRef { order, event, buyer }, CloseReason::Expired);
-    let is_stored = |is_sold: bool, closed_at: u64| {
+    let is_stored = |is_sold: bool, is_renewable: bool, closed_at: u64| {
         let committed = is_sold.then_some((1, Change::OrderCommitted { order }));
         let changes = [
             Some((0, Change::OrderOpened { order })),
@@ -106,13 +106,17 @@ fn an_order_that_ends_unpaid_is_stored_if_it_was_more_than_a_short_hold() {
                 at: Timestamp(at),
                 fact: Fact::Change(change),
             };
-            batch.add(SHARD, &line, &holds::Holds::default());
+            batch.add(SHARD, &line, &holds::Holds::default(), |_| is_renewable);
         }
         let closed = codec::order_line(event, Timestamp(closed_at), Some(why));
         batch.lines.into_values().eq([closed])
     };
-    assert!(!is_stored(false, 3_600_000));
-    assert!(is_stored(false, 3_600_001) && is_stored(true, 2));
+    assert!(!is_stored(false, false, 3_600_000));
+    assert!(is_stored(false, false, 3_600_001) && is_stored(true, false, 2));
+    assert!(
+        is_stored(false, true, 2),
+        "a reservation that was changed shortly before its deadline"
+    );
 }
 
 #[tokio::test]
