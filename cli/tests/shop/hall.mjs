@@ -94,6 +94,8 @@ export const checks = {
       const seat = seats.isFree.findIndex((isFree, seat) => isFree && Math.abs(drawing.place(seat)[0] - drawing.canvas.width / 2) < 60 && Math.abs(drawing.place(seat)[1] - drawing.canvas.height / 2) < 60);
       return drawing.place(seat).map((pixels) => pixels / devicePixelRatio);
     });
+    // A busy node refuses the first request for the way.
+    await page.route(/\/way\?seat=/, (route) => route.fulfill({ status: 503 }), { times: 1 });
     await canvas.click({ position: { x: at[0], y: at[1] } });
     await page.locator(".sum").getByText("1 ticket").waitFor();
     await hall.evaluate(async ({ drawing }) => {

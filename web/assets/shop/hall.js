@@ -15,13 +15,15 @@ const MOVED = 8;
 const SMALL_HALL = 5_000;
 /** The least height of the map in pixels. */
 const FLOOR_MIN = 280;
+/** The pause before each request for the way to a seat. */
+const WAY_PAUSES_MS = [0, 2_000, 8_000];
 
 const { chart, event } = hall.dataset;
 // After the back button browsers would use what they have stored, however old it is.
 const isBack = performance.getEntriesByType("navigation")[0]?.type === "back_forward";
 async function load(path) {
   const answer = await fetch(path, isBack ? { cache: "no-cache" } : {});
-  if (!answer.ok) throw new Error(`${path}: status ${answer.status}`);
+  if (!answer.ok) throw new Error(`${path}: status ${answer.status}`, { cause: answer.status });
   return answer.json();
 }
 const loading = Promise.all([load(`/api/v1/charts/${chart}/map`), load(`/api/v1/events/${event}/seats`)]);
@@ -188,6 +190,21 @@ function showHall() {
   hall.scrollIntoView({ block: "start" });
 }
 
+/** The way to the seat of a field. Not every seat has one, and the choice goes on if a busy node keeps refusing. */
+async function loadWay(field) {
+  for (const pauseMs of WAY_PAUSES_MS) {
+    if (pauseMs) await new Promise((resolve) => setTimeout(resolve, pauseMs));
+    if (!field.checked) break;
+    try {
+      return await load(`/api/v1/charts/${chart}/way?seat=${encodeURIComponent(field.value)}`);
+    } catch (error) {
+      if (error.cause === 422) break;
+      console.warn(error);
+    }
+  }
+  return [];
+}
+
 async function showChosen() {
   makeRoom();
   const fields = [...list.querySelectorAll("input[name=seat]:checked")];
@@ -197,9 +214,8 @@ async function showChosen() {
   const [first] = fields;
   drawing.way = [];
   if (first && map.marks.some(({ kind }) => kind === "door")) {
-    // Not every seat has a way, and the choice does not need one.
-    const way = await load(`/api/v1/charts/${chart}/way?seat=${encodeURIComponent(first.value)}`).catch(() => []);
-    if (first.checked) drawing.way = way;
+    const way = await loadWay(first);
+    if (first.value === list.querySelector("input[name=seat]:checked")?.value) drawing.way = way;
   }
   draw();
 }
