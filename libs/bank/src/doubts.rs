@@ -50,6 +50,17 @@ fn dated<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Vec<(Row<'a>, Option<i6
         .collect()
 }
 
+/// The rows that are read as transactions, with their amounts.
+fn booked<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Vec<(Row<'a>, Option<i64>)> {
+    let mut rows = Vec::new();
+    for (row, _) in dated(layout, reader) {
+        if let Ok(Kind::Booked(amount)) = reader.kind(row) {
+            rows.push((row, Some(amount.0)));
+        }
+    }
+    rows
+}
+
 /// The values of the unread columns that hold single short words, if nothing else in the table shows a direction. In
 /// any language, one of them can mean money out.
 pub(crate) fn possible_marks(layout: &Layout, reader: &Reader<'_>) -> BTreeSet<String> {
@@ -82,13 +93,27 @@ pub(crate) fn unmarked_line(layout: &Layout, reader: &Reader<'_>, mapping: &Mapp
     if reader.has_direction() || !mapping.directions.keys().any(|it| is_credit(it)) {
         return None;
     }
-    let mut rows = dated(layout, reader);
-    rows.retain(|(row, _)| matches!(reader.kind(*row), Ok(Kind::Booked(_))));
+    let rows = booked(layout, reader);
     let mut unread = (0..layout.headings.len()).filter(|at| !reader.header.is_read(*at));
     let column = unread.find(|at| rows.iter().any(|(row, _)| is_credit(row.text(*at))));
     let is_marked = |row: Row<'_>| column.is_some_and(|at| mapping.is_out(row.text(at)) == Some(false));
     let (row, _) = rows.into_iter().find(|(row, _)| !is_marked(*row))?;
     Some(row.line)
+}
+
+/// The rows that a column calls debits. Empty unless it has only usual marks.
+fn marked_debits<'a>(rows: &[(Row<'a>, Option<i64>)], at: usize) -> Vec<(Row<'a>, i64)> {
+    let cells = rows.iter().map(|(row, _)| row.text(at)).filter(|it| !is_blank(it));
+    // Some banks write a dash into every empty cell.
+    let has_marks = cells.clone().all(|it| is_out(it).is_some()) && cells.clone().any(|it| it != "-");
+    let debits = rows
+        .iter()
+        .filter(|(row, _)| has_marks && is_out(row.text(at)) == Some(true));
+    debits.map(|(row, amount)| (*row, amount.unwrap_or(0))).collect()
+}
+
+fn is_blank(cell: &str) -> bool {
+    cell.is_empty() || signed(cell, Some('.')) == Some(0)
 }
 
 /// The line and the mark of the first transaction that is read as money in, although an unread column of usual marks
@@ -98,21 +123,11 @@ pub(crate) fn unsigned_debit<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Opt
     if has(Column::Direction) || has(Column::Credit) && has(Column::Debit) {
         return None;
     }
-    let mut rows = Vec::new();
-    for (row, _) in dated(layout, reader) {
-        if let Ok(Kind::Booked(amount)) = reader.kind(row) {
-            rows.push((row, amount.0));
-        }
-    }
+    let rows = booked(layout, reader);
     for at in (0..layout.headings.len()).filter(|at| !reader.header.is_read(*at)) {
-        let cells = rows.iter().map(|(row, _)| row.text(at));
-        let has_marks = cells.clone().all(|it| it.is_empty() || is_out(it).is_some())
-            // Some banks write a dash into every empty cell.
-            && cells.clone().any(|it| !matches!(it, "" | "-"));
-        let mut debits = rows.iter().filter(|(row, _)| is_out(row.text(at)) == Some(true));
-        if has_marks
-            && debits.clone().all(|(_, amount)| *amount >= 0)
-            && let Some((row, _)) = debits.find(|(_, amount)| *amount > 0)
+        let debits = marked_debits(&rows, at);
+        if debits.iter().all(|(_, amount)| *amount >= 0)
+            && let Some((row, _)) = debits.iter().find(|(_, amount)| *amount > 0)
         {
             return Some((row.line, row.text(at)));
         }
@@ -126,16 +141,8 @@ pub(crate) fn has_unread_debits(layout: &Layout, reader: &Reader<'_>) -> bool {
     let rows = dated(layout, reader);
     let has_direction = reader.header.best(Column::Direction).is_some();
     (0..layout.headings.len()).any(|at| {
-        let is_blank = |cell: &str| cell.is_empty() || signed(cell, Some('.')) == Some(0);
         let filled = || rows.iter().filter(move |(row, _)| !is_blank(row.text(at)));
-        let contradicts = |(row, amount): &(Row<'_>, Option<i64>)| {
-            is_out(row.text(at)) == Some(true) && amount.is_some_and(|it| it > 0)
-        };
-        let has_marks = !has_direction
-            && filled().all(|(row, _)| is_out(row.text(at)).is_some())
-            && filled().any(contradicts)
-            // Some banks write a dash into every empty cell.
-            && filled().any(|(row, _)| row.text(at) != "-");
+        let has_marks = !has_direction && marked_debits(&rows, at).iter().any(|(_, amount)| *amount > 0);
         let has_amounts = !reader.header.is_read(at)
             && filled().next().is_some()
             && filled().all(|(row, amount)| amount.unwrap_or(0) == 0 && is_amount(row.text(at)));
@@ -146,8 +153,7 @@ pub(crate) fn has_unread_debits(layout: &Layout, reader: &Reader<'_>) -> bool {
 /// The line and the status of the first transaction that is read as booked, although a column of usual statuses without
 /// a meaning calls it pending or declined.
 pub(crate) fn unbooked_line<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Option<(u64, &'a str)> {
-    let mut rows = dated(layout, reader);
-    rows.retain(|(row, _)| matches!(reader.kind(*row), Ok(Kind::Booked(_))));
+    let rows = booked(layout, reader);
     for at in (0..layout.headings.len()).filter(|at| !reader.header.is_known(*at)) {
         let mut cells = rows.iter().map(|(row, _)| (row.line, row.text(at)));
         let has_statuses = cells.clone().all(|it| is_booked(it.1).is_some())
