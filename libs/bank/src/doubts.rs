@@ -16,6 +16,12 @@ use crate::values::{date, decimal_point, is_amount, is_booked, is_date, is_out, 
 const PLAUSIBLE_DAYS: i32 = 730;
 const MARK_CHARS_MAX: usize = 14;
 const MARKS_MAX: usize = 24;
+/// The labels up to which a column is watched. Each question adds one, so this also limits the questions.
+const LABELS_MAX: usize = 3;
+/// The labels of these many columns fit into a stored mapping.
+const WATCHED_COLUMNS_MAX: usize = 32;
+/// A cell with more digits is a time, a date, an account or an id.
+const LABEL_DIGITS_MAX: usize = 3;
 
 /// The order that reads all dates. If several do, it is the day first, unless another one gives more recent dates that
 /// are not after `latest`, or is the only one that stays before it.
@@ -86,9 +92,70 @@ pub(crate) fn possible_marks(layout: &Layout, reader: &Reader<'_>) -> BTreeSet<S
     marks
 }
 
+/// A cell's column and a short hash of its value, as in `2:a3f1`. Mappings store labels, so the hash (FNV-1a) must not
+/// change. It keeps names out of them. All dates, ids and amounts of a column have the same label.
+fn label(at: usize, cell: &str) -> String {
+    let digits = cell.bytes().filter(u8::is_ascii_digit).count();
+    let is_number = digits > LABEL_DIGITS_MAX || decimal_point(cell).is_some() && is_amount(cell);
+    let value = if is_number { String::new() } else { Mapping::key(cell) };
+    let mix = |hash: u32, byte: u8| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
+    let hash = value.bytes().fold(0x811c_9dc5, mix);
+    format!("{}:{:04x}", at + 1, (hash >> 16) ^ (hash & 0xffff))
+}
+
+/// The label that stands for all values of a column.
+fn wildcard(at: usize) -> String {
+    format!("{}:*", at + 1)
+}
+
+/// The unread columns in which a new phrase, digit or empty cell can mean money out, each with its confirmed labels.
+/// A column with more than [`LABELS_MAX`] has free text, and is never watched again.
+fn watched_columns(layout: &Layout, reader: &Reader<'_>, mapping: &Mapping) -> Vec<(usize, BTreeSet<String>)> {
+    let mut watched = Vec::new();
+    let unread = (0..layout.headings.len()).filter(|at| !reader.has_direction() && !reader.header.is_read(*at));
+    for at in unread.take(WATCHED_COLUMNS_MAX) {
+        let start = format!("{}:", at + 1);
+        let confirmed = mapping.directions.keys().filter(|it| it.starts_with(&start));
+        let labels = BTreeSet::from_iter(confirmed.cloned());
+        if labels.len() <= LABELS_MAX && !labels.contains(&wildcard(at)) {
+            watched.push((at, labels));
+        }
+    }
+    watched
+}
+
+/// Adds the labels of a sheet's transactions to a mapping.
+pub(crate) fn confirm_labels(layout: &Layout, mapping: &mut Mapping) {
+    let reader = Reader::new(layout, mapping, None);
+    let (rows, columns) = (booked(layout, &reader), watched_columns(layout, &reader, mapping));
+    for (at, mut labels) in columns {
+        labels.extend(rows.iter().map(|(row, _)| label(at, row.text(at))));
+        if labels.len() > LABELS_MAX {
+            mapping.directions.retain(|it, _| !labels.contains(it));
+            labels = BTreeSet::from([wildcard(at)]);
+        }
+        mapping.directions.extend(labels.into_iter().map(|it| (it, false)));
+    }
+}
+
+/// The lines that may be unsigned debits: for each watched column the first one with a new label, and
+/// [`unmarked_line`]. A column of marks has fewer values than one of names, so its line comes before theirs.
+pub(crate) fn unconfirmed_lines(layout: &Layout, reader: &Reader<'_>, mapping: &Mapping) -> Vec<u64> {
+    let (rows, mut found) = (booked(layout, reader), Vec::new());
+    for (at, confirmed) in watched_columns(layout, reader, mapping) {
+        let labels = Vec::from_iter(rows.iter().map(|(row, _)| label(at, row.text(at))));
+        if let Some(first) = labels.iter().position(|it| !confirmed.contains(it)) {
+            found.push((BTreeSet::from_iter(&labels).len(), rows[first].0.line));
+        }
+    }
+    found.sort_unstable();
+    let lines = found.into_iter().map(|(_, line)| line);
+    Vec::from_iter(unmarked_line(layout, reader, mapping).into_iter().chain(lines))
+}
+
 /// The line of the first transaction that may be an unsigned debit, because earlier files had a usual word for money in
 /// where it has an unconfirmed value. That value can be empty, or too long for [`possible_marks`].
-pub(crate) fn unmarked_line(layout: &Layout, reader: &Reader<'_>, mapping: &Mapping) -> Option<u64> {
+fn unmarked_line(layout: &Layout, reader: &Reader<'_>, mapping: &Mapping) -> Option<u64> {
     let is_credit = |cell: &str| is_out(cell) == Some(false);
     if reader.has_direction() || !mapping.directions.keys().any(|it| is_credit(it)) {
         return None;

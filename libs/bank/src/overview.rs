@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use spreadsheets::Row;
 
 use crate::columns::Column;
-use crate::doubts::unmarked_line;
+use crate::doubts::unconfirmed_lines;
 use crate::layout::Layout;
 use crate::mapping::{Mapping, value_of};
 use crate::rows::{Kind, Reader};
@@ -55,9 +55,9 @@ pub(crate) fn overview(layout: &Layout, mut mapping: Mapping) -> Overview {
         rows.take(SAMPLES_PER_DIRECTION)
     };
     let mut chosen = BTreeMap::new();
-    let unmarked = unmarked_line(layout, &reader, &mapping);
-    let unmarked = rows.iter().filter(|it| Some(it.0.line) == unmarked);
-    let preferred = unmarked.chain(of(true)).chain(of(false));
+    let unconfirmed = unconfirmed_lines(layout, &reader, &mapping).into_iter();
+    let unconfirmed = unconfirmed.filter_map(|line| rows.iter().find(|it| it.0.line == line));
+    let preferred = unconfirmed.chain(of(true)).chain(of(false));
     for (row, is_out) in preferred.chain(rows.iter().take(SAMPLES)) {
         if chosen.len() < SAMPLES {
             let cell = |at| shortened(row.text(at), CELL_CHARS_MAX);

@@ -9,7 +9,9 @@ use jiff::civil::Date;
 use spreadsheets::{Row, Source};
 
 use crate::Iban;
-use crate::doubts::{has_unread_debits, is_doubtful, possible_marks, unbooked_line, unmarked_line, unsigned_debit};
+use crate::doubts::{
+    confirm_labels, has_unread_debits, is_doubtful, possible_marks, unbooked_line, unconfirmed_lines, unsigned_debit,
+};
 use crate::layout::{Layout, rating};
 use crate::mapping::{DateOrder, Mapping};
 use crate::overview::{Overview, overview};
@@ -63,12 +65,15 @@ impl Tables {
         dates_of(&self.layouts[0], mapping, latest)
     }
 
-    /// Notes in a stated mapping without directions which words the lines have had that it reads as money in. A later
-    /// file with another word is then not read until a clerk has seen it.
+    /// Notes in a stated mapping without directions which words and labels the lines have had that it reads as money
+    /// in. A later file with another one is then not read until a clerk has seen it.
     pub fn confirm(&self, mapping: &mut Mapping) {
         let layout = &self.layouts[0];
         for mark in possible_marks(layout, &Reader::new(layout, mapping, None)) {
             mapping.directions.insert(mark, false);
+        }
+        for sheet in self.layouts.iter().filter(|it| it.name == layout.name) {
+            confirm_labels(sheet, mapping);
         }
     }
 
@@ -127,7 +132,7 @@ fn read_sheet(
         Some(mapping) if !reading.is_stated && !reader.has_signs => {
             let marks = possible_marks(layout, &reader);
             let is_new = marks.iter().any(|it| mapping.directions.get(it) != Some(&false));
-            if is_new || has_unread_debits(layout, &reader) || unmarked_line(layout, &reader, mapping).is_some() {
+            if is_new || has_unread_debits(layout, &reader) || !unconfirmed_lines(layout, &reader, mapping).is_empty() {
                 return Err(StatementError::Unconfirmed);
             }
         }

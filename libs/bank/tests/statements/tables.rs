@@ -166,6 +166,11 @@ fn a_mapping_that_was_confirmed_without_a_debit_stops_at_the_first_one() {
         ("0", "50,50"),
         ("Gutschrift", "Ausgehende Überweisung"),
         ("Credit", ""),
+        ("Jóváírás", "Kimenő utalás"),
+        ("Jóváírás", ""),
+        ("Bejövő utalás", "Kimenő utalás"),
+        ("", "Kimenő utalás"),
+        ("1", "2"),
     ] {
         let sum = if credit == "0" { "0" } else { "50,50" };
         let first = open(&format!("When;Kind;Sum;Why\n12.03.2027;{credit};1200,00;REF"));
@@ -264,4 +269,42 @@ fn a_marked_debit_is_not_money_in_because_its_column_is_unused() {
             .read(stated)
             .is_ok()
     );
+}
+
+fn as_stored(mapping: &Mapping) -> Reading<'_> {
+    Reading {
+        mapping: Some(mapping),
+        ..Reading::default()
+    }
+}
+
+#[test]
+fn small_and_wide_tables_stop_asking_about_free_text_but_show_a_new_mark() {
+    let headings: String = (0..60).map(|it| format!(";More {it}")).collect();
+    let table = |day: u8, kinds: &[&str]| {
+        let more = format!(";Town {day}").repeat(60);
+        let line = |kind: &&str| format!("\n{day}.03.2027;{kind};7,00;REF;10:{day}{more}");
+        let lines: String = kinds.iter().map(line).collect();
+        open(&format!("When;Kind;Sum;Why;Clock{headings}{lines}"))
+    };
+    let mut mapping = Mapping {
+        columns: Mapping::parse_columns("1:date,3:amount,4:reference").expect("a list"),
+        ..Mapping::default()
+    };
+    let (credit, debit, mut asked) = ("Bejövő utalás", "Kimenő utalás", Vec::new());
+    for day in 13..28 {
+        let file = table(day, &[credit]);
+        if file.read(as_stored(&mapping)) == Err(StatementError::Unconfirmed) {
+            file.confirm(&mut mapping);
+            asked.push(day);
+        }
+        assert!(file.read(as_stored(&mapping)).is_ok(), "{day}");
+    }
+    assert_eq!(asked, [13, 14, 15, 16]);
+    let mut kinds = [credit; 9];
+    kinds[8] = debit;
+    let file = table(28, &kinds);
+    assert_eq!(file.read(as_stored(&mapping)), Err(StatementError::Unconfirmed));
+    let samples = file.overview(as_stored(&mapping)).samples;
+    assert!(samples.iter().any(|it| it.cells[1] == debit));
 }
