@@ -135,6 +135,7 @@ async fn a_stranger_gets_few_emails_which_end_by_link_erasure_or_time() {
     assert_eq!(names(&sent), ["ann", "cleo", "ann", "cleo"]);
     let (_, rest) = sent[0].text.split_once("/unsubscribe/").expect("a link");
     let token = rest.split_whitespace().next().expect("a token");
+    assert!(sent[0].unsubscribe.as_ref().is_some_and(|it| it.ends_with(token)));
     let link = format!("/api/v1/unsubscribe/{token}");
     assert_eq!(server.get(&link, "").await.expect(200)["subscribed"], true);
     server.post(&link, "", Value::Null).await.expect(200);

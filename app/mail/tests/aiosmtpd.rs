@@ -96,6 +96,7 @@ async fn others_read_what_we_send() {
         ],
         sender: Some("Müller, Söhne & \"Co.\"".to_owned()),
         reply_to: Some("kasse@münchen.example".to_owned()),
+        unsubscribe: None,
     };
     let ca = std::fs::read(dir.path().join("ca.pem")).expect("a file");
     let starttls = format!("smtp://user%40example.org:p%40ss@localhost:{}", ports[0]);

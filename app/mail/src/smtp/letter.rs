@@ -26,10 +26,22 @@ pub(super) fn write(id: &str, from: &Mailbox, to: &Address, message: &Message) -
     let reply_to = message.reply_to.as_deref();
     let reply_to = reply_to.and_then(|address| address::mailbox(address).ok());
     let builder = lettre::Message::builder().from(sender);
-    let builder = match reply_to {
+    let mut builder = match reply_to {
         Some(address) => builder.reply_to(Mailbox::new(None, address)),
         None => builder,
     };
+    // Only an absolute URL in ASCII is valid there. The text has the link in any case.
+    let is_url = |url: &&str| url.starts_with("http") && url.bytes().all(|byte| byte.is_ascii_graphic());
+    if let Some(url) = message.unsubscribe.as_deref().filter(is_url) {
+        for (name, value) in [
+            ("List-Unsubscribe", format!("<{url}>")),
+            ("List-Unsubscribe-Post", "List-Unsubscribe=One-Click".to_owned()),
+        ] {
+            // Mail programs read neither a folded nor an encoded URL.
+            let name = HeaderName::new_from_ascii_str(name);
+            builder = builder.raw_header(HeaderValue::dangerous_new_pre_encoded(name, value.clone(), value));
+        }
+    }
     let built = builder
         .to(Mailbox::new(None, to.clone()))
         .subject(&message.subject)

@@ -43,6 +43,26 @@ fn message(to: &str) -> Message {
     }
 }
 
+#[test]
+fn an_unsubscribe_link_is_a_header_on_one_line() {
+    let written = |url: &str| {
+        let message = Message {
+            unsubscribe: Some(url.to_owned()),
+            ..message("ann@example.org")
+        };
+        let from: lettre::message::Mailbox = "shop@example.org".parse().expect("a mailbox");
+        let to: lettre::Address = message.to.parse().expect("an address");
+        String::from_utf8(super::letter::write("id", &from, &to, &message).expect("a mail")).expect("ASCII")
+    };
+    let url = format!("https://shop.example/unsubscribe/{}", "x".repeat(64));
+    let mail = written(&url);
+    assert!(mail.contains(&format!("\r\nList-Unsubscribe: <{url}>\r\n")), "{mail}");
+    assert!(mail.contains("\r\nList-Unsubscribe-Post: List-Unsubscribe=One-Click\r\n"));
+    for invalid in ["/unsubscribe/x", "https://shop.example/\r\nBcc: eve@example.org"] {
+        assert!(!written(invalid).contains("List-Unsubscribe"), "{invalid}");
+    }
+}
+
 fn exposed(metrics: &MailMetrics) -> String {
     let mut registry = prometheus_client::registry::Registry::default();
     metrics.register(&mut registry);

@@ -149,14 +149,18 @@ impl SettlementMails {
         let language = Language::parse(&contact.language).unwrap_or_default();
         let letterhead = Letterhead::of_event(context, record, language);
         let stop = link::settlements_url(context, HouseId(record.organizer), id.person);
-        let email = email(&view, id.morning, language, stop);
+        let email = email(&view, id.morning, language, stop.clone());
         let message = letterhead.message(contact.email, &email);
         let write = move || {
             let files = [Format::Pdf, Format::Xlsx].map(|it| files::write(it, &view, language));
             files.into_iter().collect::<Result<Vec<_>, _>>()
         };
         let attachments = context.calculations.run(None, write).await??;
-        Ok(Message { attachments, ..message })
+        Ok(Message {
+            attachments,
+            unsubscribe: Some(stop),
+            ..message
+        })
     }
 }
 

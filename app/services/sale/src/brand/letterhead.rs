@@ -131,6 +131,7 @@ impl Letterhead {
             attachments: Vec::new(),
             sender: sender.map(str::to_owned),
             reply_to: self.reply_to.clone(),
+            unsubscribe: None,
         }
     }
 
