@@ -140,6 +140,12 @@ async fn a_stranger_gets_few_emails_which_end_by_link_erasure_or_time() {
     assert_eq!(server.get(&link, "").await.expect(200)["subscribed"], true);
     server.post(&link, "", Value::Null).await.expect(200);
     assert_eq!(names(&send_after(&server, 24).await), ["cleo", "cleo"]);
+    let third = server.event(|_| ()).await;
+    for (event, email) in [(&first, "ann@example.org"), (&third, "ann+x@example.org")] {
+        let again = set(&server, event, json!({"emails": ["cleo@example.org", email]})).await;
+        let again = again.json();
+        assert_eq!((&again["unsubscribed"], &again["index"]), (&json!(true), &json!(1)));
+    }
 
     let sent = send_after(&server, 29 * 24).await;
     assert!(sent[0].text.contains("This is the last email."));

@@ -162,7 +162,8 @@ pub enum CatalogueCommand {
         replaces: Vec<ledger::BuyerId>,
         recipients: Vec<crate::settlement_mails::Recipient>,
     },
-    /// Finishes a recipient's email of a morning. After the last one, the recipient is removed.
+    /// Finishes a recipient's email of a morning. After the last one, the recipient is removed. The morning
+    /// [`UNSUBSCRIBED`](crate::settlement_mails::UNSUBSCRIBED) also keeps them from being added again.
     RecordSettlementMailed {
         scope: crate::settlement_mails::SettlementScope,
         person: ledger::BuyerId,

@@ -59,7 +59,7 @@ impl Catalogue {
             ),
             (
                 "only present events and tours have recipients of their settlement",
-                (self.settlement_mails()).all(|(scope, all)| self.is_live_scope(scope) && !all.is_empty()),
+                (self.settlement_mails.iter()).all(|(scope, all)| self.is_live_scope(*scope) && !all.is_empty()),
             ),
             (
                 "only present events are watched for resellers",

@@ -64,4 +64,13 @@ fn recipients_keep_their_progress_until_their_last_email() {
     }
     assert_eq!(after(mailed(2, 60, true)), Ok(vec![(3, 40)]));
     assert_eq!(after(mailed(2, 60, true)), Ok(vec![(3, 40)]));
+
+    // An unsubscription outlasts an email that was under way, and later changes of the list.
+    assert_eq!(after(mailed(3, u64::MAX, true)), Ok(vec![]));
+    assert_eq!(after(mailed(3, 70, true)), Ok(vec![]));
+    assert_eq!(after(set(&[], &[2], 80)), Ok(vec![(2, 80)]));
+    assert_eq!(after(set(&[2], &[2, 3], 80)), Err(CatalogueRejection::EventInvalid));
+    // A restore repeats it, also for a recipient whom its backup lacks.
+    assert_eq!(after(mailed(4, u64::MAX, true)), Ok(vec![(2, 80)]));
+    assert_eq!(after(set(&[2], &[4], 90)), Err(CatalogueRejection::EventInvalid));
 }

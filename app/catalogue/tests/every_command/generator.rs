@@ -349,7 +349,7 @@ impl Generator {
                     _ => Command::RecordSettlementMailed {
                         scope,
                         person,
-                        morning: at,
+                        morning: self.pick(&[at, at, at, catalogue::settlement_mails::UNSUBSCRIBED]),
                         is_last: self.rarely(),
                     },
                 }

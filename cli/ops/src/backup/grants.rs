@@ -9,7 +9,7 @@ use std::path::Path;
 
 use base::auth::Task;
 use catalogue::codec::{encode_command, encode_people_command};
-use catalogue::settlement_mails::{Recipient, SettlementScope};
+use catalogue::settlement_mails::{Recipient, SettlementScope, UNSUBSCRIBED};
 use catalogue::subscriptions::{Settings, State, Subscription};
 use catalogue::{Catalogue, CatalogueCommand, KeyId};
 use cluster::SYSTEM_GROUP;
@@ -42,6 +42,9 @@ pub struct Grants {
     members: Vec<Membership>,
     /// The [`recipient_hash`] of each recipient of a settlement. `None` in lists of earlier releases.
     settlement_recipients: Option<BTreeSet<u64>>,
+    /// The unsubscriptions from settlements: event or tour, whether it is a tour, and the pseudonym of the address.
+    #[serde(default)]
+    unsubscriptions: BTreeSet<(u128, bool, u128)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -117,10 +120,12 @@ impl Grants {
                 all.map(|it| (it.id.0, it.generation)).collect(),
             )
         });
-        let settlement_recipients = state.replicas.catalogue.read(|catalogue, _, _| {
+        let (settlement_recipients, unsubscriptions) = state.replicas.catalogue.read(|catalogue, _, _| {
             let lists = catalogue.settlement_mails();
             let hashes = lists.flat_map(|(scope, all)| all.iter().map(move |it| recipient_hash(scope, it)));
-            Some(hashes.collect())
+            let stopped = catalogue.settlement_unsubscriptions();
+            let stopped = stopped.map(|(scope, it)| (scope.event.0, scope.is_tour, it.person.0));
+            (Some(hashes.collect()), stopped.collect())
         });
         state.replicas.people.read(|people, _, _| {
             let roles = people.persons().map(|(id, it)| (id.0, it.roles.bits()));
@@ -145,6 +150,7 @@ impl Grants {
                 staff: roles.filter(|(_, roles)| *roles != 0).collect(),
                 members: members.collect(),
                 settlement_recipients,
+                unsubscriptions,
             }
         })
     }
@@ -187,6 +193,15 @@ impl Grants {
             let catalogue = &state.replicas.catalogue;
             for command in catalogue.read(|catalogue, _, _| list.rotations(catalogue, at_ms)) {
                 state.append(encode_command(&command))?;
+            }
+            for &(event, is_tour, person) in list.unsubscriptions.difference(&restored.unsubscriptions) {
+                let event = EventId(event);
+                state.append(encode_command(&CatalogueCommand::RecordSettlementMailed {
+                    scope: SettlementScope { event, is_tour },
+                    person: BuyerId(person),
+                    morning: UNSUBSCRIBED,
+                    is_last: true,
+                }))?;
             }
             let catalogue = &state.replicas.catalogue;
             for command in catalogue.read(|catalogue, _, _| list.removed_recipients(catalogue)) {

@@ -4,6 +4,7 @@ holds = Gesperrte Plätze
 emails = Diese Zahlen jeden Morgen per E-Mail senden an
 emails-more = Um 07:00 Uhr, als PDF und XLSX, bis zum Morgen nach der Veranstaltung. Trennen Sie Adressen mit Kommas.
 not-an-address = „{ $text }“ ist keine E-Mail-Adresse.
+has-unsubscribed = „{ $text }“ hat Ihre Abrechnungen abbestellt.
 too-many = Geben Sie höchstens { $max } E-Mail-Adressen ein.
 has-ended = Die Veranstaltung ist vorbei oder abgesagt, daher werden keine weiteren E-Mails gesendet.
 gets-too-many = „{ $address }“ erhält bereits { $max } Ihrer Abrechnungen. Mehr sind nicht möglich.

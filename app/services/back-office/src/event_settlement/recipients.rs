@@ -152,19 +152,29 @@ fn in_force(context: &Context, scope: SettlementScope, recipient: &Recipient) ->
     Contact::of(context, recipient).filter(|it| !it.is_void(context, house, recipient.person))
 }
 
-/// The catalogue enforces the limit too, but does not name the address.
+/// The catalogue enforces unsubscriptions and the limit too, but does not name the address.
 fn check_mailboxes(
     context: &Context,
     scope: SettlementScope,
     recipients: &[Recipient],
     request: &NewSettlementRecipients,
 ) -> Result<(), Problem> {
-    let excess = read_catalogue(&*context.backend, |it| {
-        it.excess_settlement_recipient(scope, recipients)
+    let (unsubscribed, excess) = read_catalogue(&*context.backend, |it| {
+        (
+            it.unsubscribed_recipient(scope, recipients),
+            it.excess_settlement_recipient(scope, recipients),
+        )
     });
-    let is_excess =
-        |typed: &String| Address::typed(typed).is_ok_and(|it| Some(context.config.people.person_id(&it)) == excess);
-    let Some(index) = request.emails.iter().position(is_excess) else {
+    let index_of = |person: BuyerId| {
+        let is_named =
+            |typed: &String| Address::typed(typed).is_ok_and(|it| context.config.people.person_id(&it) == person);
+        request.emails.iter().position(is_named)
+    };
+    if let Some(index) = unsubscribed.and_then(index_of) {
+        let problem = Problem::field("emails", "the owner of this address has unsubscribed");
+        return Err(problem.with("index", index).with("unsubscribed", true));
+    }
+    let Some(index) = excess.and_then(index_of) else {
         return Ok(());
     };
     let detail = format!("a mailbox gets at most {ENTRIES_PER_MAILBOX_MAX} settlements of a house");

@@ -4,7 +4,7 @@ use api_types::problem::Problem;
 use base::{Context, rejections};
 use catalogue::CatalogueCommand;
 use catalogue::backend::{SYSTEM, read_catalogue};
-use catalogue::settlement_mails::SettlementScope;
+use catalogue::settlement_mails::{SettlementScope, UNSUBSCRIBED};
 use ledger::BuyerId;
 use people::HouseId;
 
@@ -26,13 +26,15 @@ pub async fn lists_of(
     }))
 }
 
-/// Removes a person from these lists.
+/// Removes a person from the lists of a house, which cannot add them again. Without a house it is for an erasure, and
+/// removes them from all lists without a trace.
 pub async fn stop(context: &Context, house: Option<HouseId>, person: BuyerId) -> Result<(), Problem> {
+    let morning = house.map_or(context.backend.now(), |_| UNSUBSCRIBED);
     for scope in lists_of(context, house, person).await? {
         let command = CatalogueCommand::RecordSettlementMailed {
             scope,
             person,
-            morning: context.backend.now(),
+            morning,
             is_last: true,
         };
         let deadline = context.config.limits.deadline;

@@ -124,6 +124,9 @@ pub async fn save<const IS_TOUR: bool>(visitor: &Visitor, form: Form, Id(id): Id
             let max = ENTRIES_PER_MAILBOX_MAX.to_string();
             input.refuse("emails", fill(s.gets_too_many, &[typed, &max]));
         }
+        Some(typed) if refusal.members.contains_key("unsubscribed") => {
+            input.refuse("emails", fill(s.has_unsubscribed, &[typed]));
+        }
         Some(typed) => input.refuse("emails", fill(s.not_an_address, &[typed])),
         None if refusal.count("max").is_some() => {
             input.refuse("emails", fill(s.too_many, &[&RECIPIENTS_MAX.to_string()]));
