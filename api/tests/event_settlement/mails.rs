@@ -13,7 +13,7 @@ use crate::event_reminders::names;
 use crate::houses;
 use crate::tours::{HOUR_MS, Tour, id};
 
-async fn send_after(server: &TestServer, hours: u64) -> Vec<Message> {
+pub(super) async fn send_after(server: &TestServer, hours: u64) -> Vec<Message> {
     server.backend.advance(hours * HOUR_MS);
     let source = SettlementMails::new(server.context.clone());
     let due = source.due(100, &|_| true).ids;

@@ -321,4 +321,30 @@ async fn the_workbook_of_a_festival_names_its_days_and_its_discounts() {
         file.header("content-disposition"),
         "attachment; filename=\"settlement-lakeside-festival-2027-01-19-1300.xlsx\""
     );
+
+    let (server, olga) = (&festival.server, &festival.olga);
+    let (path, emails) = (
+        festival.path("/settlement/recipients"),
+        json!({"emails": ["agent@example.org"]}),
+    );
+    server.patch(&path, olga, emails).await.expect(200);
+    let sent = mails::send_after(server, 25).await;
+    let lines = workbook_lines(&sent[0].attachments[1].content);
+    assert!(lines.iter().any(|it| it.contains("|Adult, Discount|40|")), "{lines:?}");
+}
+
+#[tokio::test]
+async fn reports_do_not_reveal_a_promo_code_that_is_its_own_name() {
+    let festival = Festival::new().await;
+    let voucher = json!({"name": "Fans-only", "code": "FANSONLY", "tickets": 2, "discount": {"share": 2000}});
+    festival.add_voucher(voucher).await.expect(201);
+    let (ann, code) = (festival.buyer("ann").await, json!({"voucher": "FANSONLY"}));
+    let basket = festival.reserve_with(&ann, &[("Friday", 1)], code).await.expect(201);
+    festival.pay(&ann, &id(&basket, "order_id")).await.expect(200);
+    let view = festival.server.get(&festival.path("/settlement"), &festival.olga).await;
+    let view = view.expect(200).to_string();
+    assert!(
+        view.contains("\"discount\":\"#1\"") && !view.contains("Fans-only"),
+        "{view}"
+    );
 }

@@ -145,7 +145,16 @@ impl SettlementMails {
                 reader::read(context, id.scope.event, &mut Unspent::default()).await
             }
         };
-        let view = figures.get_or_try_init(read).await?.clone();
+        let mut view = figures.get_or_try_init(read).await?.clone();
+        // The names of promo codes are internal, and can hint at the codes.
+        for row in view
+            .groups
+            .iter_mut()
+            .chain(&mut view.extras)
+            .flat_map(|it| &mut it.rows)
+        {
+            row.discount = row.discount.is_some().then(String::new);
+        }
         let language = Language::parse(&contact.language).unwrap_or_default();
         let letterhead = Letterhead::of_event(context, record, language);
         let stop = link::settlements_url(context, HouseId(record.organizer), id.person);

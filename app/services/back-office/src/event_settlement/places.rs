@@ -16,6 +16,7 @@ use ledger::SectionNo;
 use ledger::events::{ALL_PERCENT, Layout};
 use ledger::seats::{Counts, SeatStatus};
 use sale::events::browse::{counts_by_section, shards};
+use sale::vouchers::text::name_without_code;
 
 use super::sales::{Sales, Sold};
 use crate::lists::money::whole;
@@ -187,7 +188,7 @@ impl<'a> Capacities<'a> {
             rows.insert((0, Reverse(plan.price), None), Sold::default());
         }
         let rules = &self.places.record().plan.rules;
-        let name = |voucher: u16| rules.voucher(voucher).map(|it| it.name.clone());
+        let name = |voucher: u16| rules.voucher(voucher).map(|it| name_without_code(rules, it));
         let rows = rows.into_iter();
         rows.map(|((ticket_type, Reverse(price), discount), sold)| SettlementRow {
             tier: tier.to_owned(),

@@ -14,6 +14,7 @@ use ledger::orders::Order;
 use ledger::reports::OTHER_SOURCE;
 use ledger::vouchers::VoucherCodes;
 use locale::format::decimals;
+use sale::vouchers::text::name_without_code;
 use spreadsheets::Cell;
 
 use super::money;
@@ -107,7 +108,12 @@ pub fn by_promo_code(
             _ => "",
         };
         let sold = sold.get(&Some(voucher.number)).copied().unwrap_or_default();
-        ([voucher.name.as_str(), code].map(Cell::from), sold)
+        let name = if filter.has_codes {
+            voucher.name.clone()
+        } else {
+            name_without_code(rules, voucher)
+        };
+        ([name.as_str(), code].map(Cell::from), sold)
     });
     let without = without.map(|sold| ([t.no_promo_code, ""].map(Cell::from), sold));
     Ok(sums.add_lines(record, named.chain(without)))

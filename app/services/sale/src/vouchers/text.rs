@@ -24,6 +24,18 @@ pub fn code_of(voucher: &Voucher, single: u32) -> String {
     }
 }
 
+/// The name of a voucher in reports whose readers must not learn its code. A name is by default the code itself; one
+/// that contains a code of the event is replaced by the voucher's number.
+pub fn name_without_code(rules: &EventRules, voucher: &Voucher) -> String {
+    let name = letters(&voucher.name);
+    let is_revealed = |it: &Voucher| matches!(&it.codes, VoucherCodes::Common(code) if name.contains(&letters(code)));
+    if rules.vouchers.iter().any(is_revealed) {
+        format!("#{}", voucher.number)
+    } else {
+        voucher.name.clone()
+    }
+}
+
 /// Finds the promo code that a buyer has typed, in any spelling.
 pub fn find_code(rules: &EventRules, typed: &str) -> Option<VoucherCode> {
     let wanted = letters(typed);
