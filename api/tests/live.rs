@@ -106,6 +106,11 @@ async fn the_figures_follow_every_purchase_and_refund() {
     sale.server.post(&path, &sale.olga, json!({})).await.expect(202);
     let live = sale.until(|live| live["counts"]["sold"] == 2).await;
     assert_eq!((&live["income"], &live["days"][0]["sold"]), (&json!(10_000), &json!(2)));
+
+    // The bank takes back what was refunded already.
+    crate::after_sale::becomes(&sale.server, &format!("/api/v1/orders/{order}"), &sale.olga, "refunded").await;
+    sale.server.charge_back(&order, 27_000).await;
+    assert_eq!(sale.live().await["income"], -17_000);
 }
 
 #[tokio::test]

@@ -86,11 +86,10 @@ pub struct LiveSale {
     pub tour: Option<crate::events::TourMembership>,
     /// ISO 4217.
     pub currency: String,
-    /// Revenue less refunds, in minor units. 0 if chargebacks have made it negative. Absent without the right
-    /// `revenue`.
+    /// Revenue less refunds, in minor units. Chargebacks can make it negative. Absent without the right `revenue`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(minimum = 0, maximum = 9007199254740991i64)]
-    pub income: Option<u64>,
+    #[schema(minimum = -9007199254740991i64, maximum = 9007199254740991i64)]
+    pub income: Option<i64>,
     /// Without extras. A place that several areas share counts once, and as blocked unless it is on public sale now. A
     /// ticket that is listed for resale counts as sold.
     pub counts: CountsView,

@@ -40,11 +40,10 @@ pub struct LiveNight {
     pub night: NightView,
     /// ISO 4217.
     pub currency: String,
-    /// Revenue less refunds, in minor units. 0 if chargebacks have made it negative. Absent without the right
-    /// `revenue`.
+    /// Revenue less refunds, in minor units. Chargebacks can make it negative. Absent without the right `revenue`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(minimum = 0, maximum = 9007199254740991i64)]
-    pub income: Option<u64>,
+    #[schema(minimum = -9007199254740991i64, maximum = 9007199254740991i64)]
+    pub income: Option<i64>,
     /// As in the night's own live figures.
     pub counts: CountsView,
     /// The night's own waiting room, which opens after all sale phases. Null if it has none.

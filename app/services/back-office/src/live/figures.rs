@@ -27,6 +27,7 @@ use super::listings::with_listings_sold;
 use super::minutes::SoldMinutes;
 use super::{festival, health};
 use crate::events::payment_rate;
+use crate::lists::money::whole;
 
 /// Time over which the speed of the waiting room is measured.
 const ADMISSION_MS: u64 = 300_000;
@@ -159,7 +160,7 @@ pub(super) fn read(
             sells_in_phases: now < tour.phases_until,
         }),
         currency: currency(record),
-        income: has_amounts.then_some(ledger::journal::unsigned(orders.income).0),
+        income: has_amounts.then_some(whole(orders.income)),
         counts,
         paying: orders.paying,
         days: days(&sold, &categories, has_amounts),

@@ -22,6 +22,7 @@ use super::listings::with_listings_sold;
 use super::minutes::SoldMinutes;
 use super::{forecast, health};
 use crate::events::payment_rate;
+use crate::lists::money::whole;
 
 /// Valid tickets without extras, from the home shards of their orders.
 #[derive(Default)]
@@ -85,7 +86,7 @@ pub(super) fn read(
         nights.push(LiveNight {
             night,
             currency: currency(record),
-            income: has_amounts.then_some(ledger::journal::unsigned(income).0),
+            income: has_amounts.then_some(whole(income)),
             counts: total(record, &by_section, now),
             queue: queue(context, record, now)?,
         });

@@ -37,7 +37,7 @@ use api_types::events::{SaleRequest, SaleState};
 use api_types::live::LiveSale;
 use api_types::problem::Code;
 use askama::Template;
-use locale::format::{fill, price};
+use locale::format::{fill, signed_price};
 use serde::Deserialize;
 use web::shop::format::number;
 use web::shop::{Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect};
@@ -237,7 +237,7 @@ impl LivePage {
             headline: (trouble.headline.clone())
                 .unwrap_or_else(|| headline::headline(&times, &live, festival.as_ref())),
             sold: [number(language, live.counts.sold), of_all],
-            income: live.income.map(|it| price(language, it, &live.currency)),
+            income: live.income.map(|it| signed_price(language, it.into(), &live.currency)),
             trouble,
             attention: attention.map(|it| Message::of(language, &id, drawing, it)).collect(),
             panel: rooms::panel(&times, &live, controls, &input),

@@ -6,7 +6,7 @@ use api_types::events::SaleState;
 use api_types::tour_live::{LiveNight, LivePhase, LiveTour};
 use api_types::tours::PhaseState;
 use ledger::events::ALL_PERCENT;
-use locale::format::{LocalTime, fill, month, price};
+use locale::format::{LocalTime, fill, month, signed_price};
 use web::shop::Language;
 use web::shop::format::number;
 
@@ -182,7 +182,7 @@ impl Figures {
     fn of(language: Language, nights: &[Night<'_>]) -> Self {
         let u = TourLiveTexts::of(language);
         let (mut sold, mut capacity, mut available) = (0, 0, 0);
-        let mut income = BTreeMap::<&str, u64>::new();
+        let mut income = BTreeMap::<&str, i64>::new();
         for night in nights {
             sold += night.live.counts.sold;
             capacity += night.for_sale();
@@ -204,7 +204,9 @@ impl Figures {
                 _ => number(language, available),
             },
             has_available: available > 0,
-            income: income.map(|(currency, sum)| price(language, sum, currency)).collect(),
+            income: income
+                .map(|(currency, sum)| signed_price(language, sum.into(), currency))
+                .collect(),
         }
     }
 }
