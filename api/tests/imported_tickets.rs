@@ -264,6 +264,18 @@ async fn an_import_takes_its_places_off_sale_and_asks_once_about_the_rest() {
     assert_eq!(floor().await, json!([100, 100]));
 }
 
+#[tokio::test]
+async fn a_seat_gets_no_second_ticket_while_its_first_cannot_move() {
+    let evening = Evening::new().await;
+    evening.server.buy(&evening.event, &evening.buyer, ["C-1-1"]).await;
+    let list = |rows: &str| format!("Barcode,Section,Row,Seat,Status\nS-1,A,2,1,paid\n{rows}");
+    let first = list("S-2,A,2,2,paid\nS-3,A,2,3,paid\n");
+    import(&evening, "", &first).await.expect(201);
+    let moved = list("S-2,C,1,1,paid\nS-3,A,2,2,paid\nS-4,A,2,3,paid\n");
+    let answer = import(&evening, "", &moved).await.expect(201);
+    assert_eq!([&answer["valid"], &answer["doubtful"]], [1, 3]);
+}
+
 /// A correction must not restore the capacity of the hall plan.
 #[tokio::test]
 async fn imported_places_in_a_hall_stay_off_sale_after_a_correction() {

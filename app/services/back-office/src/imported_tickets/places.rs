@@ -74,7 +74,7 @@ impl Placement {
                 unknown.entry(key).or_insert_with(text);
             }
             if is_new {
-                new.push((plan.clear.len(), place));
+                new.push((plan.clear.len(), place, known));
             }
             // A valid ticket keeps its place until it gets another one.
             if let Some(own) = place.or(known).filter(|_| !ticket.is_void) {
@@ -94,20 +94,21 @@ impl Placement {
         Ok(plan)
     }
 
-    /// `new` are the tickets that need a place, by their indexes in `clear`.
+    /// `new` are the tickets that need a place, by their indexes in `clear`, with that place and their earlier one.
     fn place_new(
         &mut self,
         context: &Context,
         places: &Places<'_>,
         query: &ImportQuery,
-        new: Vec<(usize, Option<Place>)>,
+        new: Vec<(usize, Option<Place>, Option<Place>)>,
         preview: &mut ListPreview,
     ) -> Result<(), Problem> {
         let (record, accepts) = (places.record(), query.accept_seats);
         let mut room = Room::beside(context, record, &self.occupied)?;
         let (mut unmatched, mut taken, mut full) = (Vec::new(), Vec::new(), BTreeSet::new());
         let (mut added, mut is_clear) = (Occupied::default(), vec![true; self.clear.len()]);
-        for (at, place) in new {
+        let (mut kept, mut takers) = (Vec::new(), BTreeMap::new());
+        for (at, place, known) in new {
             let details = &mut self.clear[at].details;
             let is_open = match place {
                 Some(Place::Seat(seat)) if is_taken(context, record, seat)? => {
@@ -137,9 +138,22 @@ impl Placement {
             if is_open && !accepts {
                 is_clear[at] = false;
                 self.left_out += 1;
+                kept.extend(known);
             } else if let Some(place) = place {
                 self.occupied.add(place);
                 added.add(place);
+                takers.insert(place, (at, known));
+            }
+        }
+        // A ticket that is left out keeps its earlier seat, so the ticket that would get it has to wait too.
+        while let Some(place) = kept.pop() {
+            if let Place::Seat(seat) = place
+                && let Some((at, known)) = takers.remove(&place)
+            {
+                is_clear[at] = false;
+                self.left_out += 1;
+                added.seats.remove(&seat);
+                kept.extend(known);
             }
         }
         let mut is_clear = is_clear.into_iter();
