@@ -93,12 +93,15 @@ fn late_and_lost_webhooks_of_adyen_keep_both_invariants() {
 /// The refund in the dashboard covers all or a part of a claim whose own call Adyen has carried out without an answer.
 #[test]
 fn outflows_wait_for_an_unanswered_call_that_another_refund_has_crossed() {
-    use Step::{Dashboard, ExchangeDown, FailRefund, LoseAnswer, PayOut, Refund, Return, Webhook};
+    use Step::{Dashboard, ExchangeDown, ExpireKeys, FailRefund, LoseAnswer, PayOut, Refund, Return, Webhook};
     for (amount, first, rest) in [
         (5_000, Refund(0), vec![Return(1)]),
         (2_000, Refund(0), vec![Return(1)]),
         (5_000, ExchangeDown(0), vec![Refund(1)]),
         (5_000, Refund(0), vec![FailRefund(1), Webhook(1), PayOut]),
+        (5_000, Refund(0), vec![ExpireKeys, Return(1)]),
+        (5_000, ExchangeDown(0), vec![ExpireKeys, Refund(1), PayOut]),
+        (2_000, Refund(0), vec![Refund(1), ExpireKeys, PayOut]),
     ] {
         let crossed = [Dashboard(amount), LoseAnswer, first, Webhook(0)];
         let (method, steps) = (Method::Adyen, [&crossed[..], &rest].concat());
@@ -106,6 +109,16 @@ fn outflows_wait_for_an_unanswered_call_that_another_refund_has_crossed() {
         assert_eq!(run.result, Ok(()), "\n{}", run.trace.join("\n"));
         assert!(run.taken.starts_with(&crossed), "{:?}", run.taken);
     }
+}
+
+/// The crossed call has not reached Adyen, so no webhook ends the hold. The next claim has to be listed at rest.
+#[test]
+fn a_claim_behind_a_crossed_call_without_a_webhook_becomes_a_debt() {
+    use Step::{Dashboard, Outage, Refund, Webhook};
+    let steps = vec![Outage, Refund(0), Dashboard(5_000), Webhook(0), Refund(1)];
+    let method = Method::Adyen;
+    let run = run(&Sequence { method, steps });
+    assert_eq!(run.result, Ok(()), "\n{}", run.trace.join("\n"));
 }
 
 #[test]

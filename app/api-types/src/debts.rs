@@ -17,8 +17,9 @@ pub struct PayoutRequest {
     #[schema(pattern = "^(cash|card|transfer)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub method: Option<String>,
-    /// Pays out despite the holds `dispute`, `overdrawn`, `unknown_refund` and `unsettled_refund`, which otherwise
-    /// refuse it with `PAYMENT_DISPUTED`. Send it only after checking that the buyer has not got the money back.
+    /// Pays out despite the holds `dispute`, `overdrawn`, `crossed_refund`, `unknown_refund` and `unsettled_refund`,
+    /// which otherwise refuse it with `PAYMENT_DISPUTED`. Send it only after checking that the buyer has not got the
+    /// money back.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub despite_dispute: bool,
@@ -53,7 +54,7 @@ pub enum HoldReason {
     Suspension,
     /// After a restore, an admin has to decide about a refund.
     RestoreDecision,
-    /// A refund without an answer has crossed another one. It ends with the provider's webhook, or after a day.
+    /// A refund without an answer has crossed another one. It ends with the provider's webhook.
     CrossedRefund,
     /// After a restore, a lost payout file may have paid the debt.
     PayoutFiles,
@@ -72,7 +73,7 @@ impl HoldReason {
     pub fn can_be_overridden(self) -> bool {
         matches!(
             self,
-            Self::UnknownRefund | Self::UnsettledRefund | Self::Dispute | Self::Overdrawn
+            Self::CrossedRefund | Self::UnknownRefund | Self::UnsettledRefund | Self::Dispute | Self::Overdrawn
         )
     }
 }

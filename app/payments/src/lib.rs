@@ -92,5 +92,4 @@ pub use stripe::connect as connect_stripe;
 #[cfg(not(madsim))]
 pub use transport::Transport;
 pub use webhook_signature::{SIGNATURE_HEADER, verify_webhook, webhook_signature};
-pub use without_look_up::WEBHOOK_WITHIN;
 pub use worker::{MayRefund, PaymentTerms, serve_payments};

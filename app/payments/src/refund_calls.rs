@@ -4,13 +4,16 @@
 //! claim that an earlier call or a person has paid is not sent. A provider that cannot be read gets its call only after
 //! the ledger has noted it.
 //!
+//! While an order has a [crossed call](ledger::Ledger::crossed_call), none of its claims is sent. They wait for that
+//! call's webhook, and become held debts when it is overdue, because a call that never arrived has no webhook.
+//!
 //! A payment that has bought nothing is returned whole, which cannot pay too much.
 
 use catalogue::backend::{NoReplica, read};
 use ledger::payments::{
     AttemptKey, ClaimTry, PaymentDue, RecordRefunds, Refund, RefundError, RefundStatus, ReportedRefund,
 };
-use ledger::{Command, Timestamp};
+use ledger::{Command, Money, Timestamp};
 
 use crate::refund_failure::REFUND_REJECTED;
 use crate::without_look_up::WEBHOOK_WITHIN;
@@ -44,14 +47,18 @@ impl Worker<'_> {
             return Ok(Sent::Recorded(0));
         }
         let key = AttemptKey { order, attempt };
-        let (current, known) = read(self.backend, self.shard, |ledger, _| {
-            (ledger.payment_due(key), ledger.refund_of_claim(key))
+        let (current, known, crossed) = read(self.backend, self.shard, |ledger, _| {
+            let crossed = ledger.crossed_call(order);
+            (ledger.payment_due(key), ledger.refund_of_claim(key), crossed)
         })?;
         if current.as_ref() != Some(due) {
             return Ok(Sent::Recorded(0));
         }
-        if let Some(report) = self.report_without_call(due, call, known.as_ref())? {
+        if let Some(report) = self.report_without_call(due, call, known.as_ref(), crossed)? {
             return Ok(Sent::Recorded(self.record_refund(due, report).await));
+        }
+        if crossed.is_some() {
+            return Ok(Sent::Recorded(0));
         }
         if !self.gateway.terms().can_look_up && known.is_none() {
             let unknown = report_of(due, "", RefundStatus::Unknown);
@@ -74,12 +81,14 @@ impl Worker<'_> {
         }
     }
 
-    /// What to record instead of a call, if the provider has the refund, or may have forgotten its key.
+    /// What to record instead of a call, if the provider has the refund or may have forgotten its key, or if the
+    /// webhook of the call that was noted at `crossed` is overdue.
     fn report_without_call(
         self,
         due: &PaymentDue,
         call: &PaymentCall,
         known: Option<&Refund>,
+        crossed: Option<Timestamp>,
     ) -> Result<Option<ReportedRefund>, NoReplica> {
         let terms = self.gateway.terms();
         let (since, now) = read(self.backend, self.shard, |ledger, _| {
@@ -87,9 +96,10 @@ impl Worker<'_> {
             (attempt.map(|it| it.since), ledger.now())
         })?;
         let age = |at: Timestamp| u128::from(now.max(call.now).since_ms(at));
+        let is_overdue = |at: Timestamp, now: Timestamp| u128::from(now.since_ms(at)) > WEBHOOK_WITHIN.as_millis();
         if let Some(known) = known.filter(|it| it.status.is_live()) {
             // A restore can lose a webhook that the provider does not repeat.
-            let is_done = !terms.can_look_up && u128::from(now.since_ms(known.at)) > WEBHOOK_WITHIN.as_millis();
+            let is_done = !terms.can_look_up && is_overdue(known.at, now);
             let status = if is_done { RefundStatus::Succeeded } else { known.status };
             return Ok(Some(report_of(due, known.id.as_str(), status)));
         }
@@ -98,7 +108,10 @@ impl Worker<'_> {
         // With an expired key, only the refund of an amount could take effect twice.
         let has_expired = first_call.is_some_and(|at| age(at) > terms.key_lifetime.as_millis());
         let gives_up = !terms.can_look_up && call.amount.is_positive() && has_expired;
-        Ok(gives_up.then(|| ReportedRefund {
+        let is_blocked = crossed.is_some_and(|at| is_overdue(at, call.now));
+        Ok((gives_up || is_blocked).then(|| ReportedRefund {
+            // A claim that was never sent cannot have taken money.
+            amount: first_call.map_or(Money::ZERO, |_| due.amount),
             failure: Some(RefundError {
                 reason: format!("{REFUND_REJECTED}no result for days; look at the provider"),
                 is_final: true,

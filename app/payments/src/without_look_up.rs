@@ -20,7 +20,7 @@ use crate::worker::Worker;
 use crate::{GatewayAnswer, PaymentCall};
 
 /// How long a webhook is awaited from a provider that cannot be read.
-pub const WEBHOOK_WITHIN: Duration = Duration::from_hours(24);
+pub(crate) const WEBHOOK_WITHIN: Duration = Duration::from_hours(24);
 
 impl Worker<'_> {
     pub(crate) async fn call_without_look_up(

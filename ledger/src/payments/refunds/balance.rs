@@ -6,7 +6,7 @@ use super::{RefundStatus, Voiding};
 use crate::exchanges::CarriedMoney;
 use crate::ids::OrderId;
 use crate::outcome::Rejection;
-use crate::payments::{Attempt, AttemptKey, AttemptState, PaymentKind};
+use crate::payments::{AttemptState, PaymentKind};
 use crate::state::Ledger;
 use crate::version;
 
@@ -70,14 +70,10 @@ impl Ledger {
             return;
         };
         refunds.retain(|refund| {
-            let part = refund.claim.and_then(|it| {
-                let attempt = it.attempt;
-                let part = self.payments.get(AttemptKey { order, attempt });
-                part.filter(|part| part.current_try() == it)
-            });
-            let is_crossed = |it: &Attempt| refund.amount.is_positive() && (it.is_foreign_refund() || it.is_offset());
+            let claim = self.claim_of(order, refund);
             refund.status != RefundStatus::Unknown
-                || part.is_some_and(|it| self.is_open_claim(order, it) || is_crossed(it))
+                || claim.is_some_and(|it| self.is_open_claim(order, it))
+                || self.is_crossed(order, refund)
         });
         self.store_refunds(order, refunds);
     }

@@ -49,27 +49,22 @@ impl Ledger {
         let unreleased = left;
         for key in keys.into_iter().rev() {
             let details = self.details_of(key);
-            let earlier = self.payments.get(key).map(Attempt::current_try);
+            // An unanswered call may have paid the new debt, so its try lasts until the call is reported.
+            let call = self.refund_of_claim(key);
+            let is_new_try = call.is_none_or(|it| it.status != RefundStatus::Unknown);
             let request = match details.request {
                 0 => self.refund_key_offset(id),
                 own => own,
             };
             let owed = self.take_from_payment(key, left, AttemptState::Owed, |it| {
                 *it = RefundDetails {
-                    failures: details.failures.saturating_add(1),
+                    failures: details.failures.saturating_add(is_new_try.into()),
                     paid_by: None,
                     in_dashboard: false,
                     request,
                     ..details
                 };
             })?;
-            // An unanswered call may have paid the new debt.
-            let present = self.payments.get(key).map(Attempt::current_try);
-            for call in self.refunds.get_mut(&id).into_iter().flatten() {
-                if call.status == RefundStatus::Unknown && call.claim == earlier {
-                    call.claim = present;
-                }
-            }
             // Only the first debt sends the email. If none can be made, each repetition of the report would send
             // another.
             if left == unreleased && owed.is_positive() {

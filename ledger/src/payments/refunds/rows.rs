@@ -122,15 +122,30 @@ impl Ledger {
         claims.any(|it| it.state == AttemptState::Owed)
     }
 
-    /// When the claim of an unanswered call was last covered otherwise, in whole or in part. If the call was carried
-    /// out, its refund will take other money of the order.
-    pub fn crossed_call(&self, order: OrderId) -> Option<Timestamp> {
-        let crossed_at = |call: &Refund| {
-            let claim = self.attempt(order, call.claim?.attempt)?;
-            let is_covered = !self.is_open_claim(order, claim) || claim.amount < call.amount;
-            (call.status == RefundStatus::Unknown && is_covered).then_some(claim.since)
+    /// The claim for whose present try a refund was requested.
+    pub(super) fn claim_of(&self, order: OrderId, refund: &Refund) -> Option<&Attempt> {
+        let own = refund.claim?;
+        self.attempt(order, own.attempt).filter(|it| it.current_try() == own)
+    }
+
+    /// Whether `call` is unanswered, and another refund or a dispute has covered its claim, in whole or in part. If the
+    /// call was carried out, its refund will take other money of the order.
+    pub(super) fn is_crossed(&self, order: OrderId, call: &Refund) -> bool {
+        let is_covered = |claim: &Attempt| {
+            if self.is_open_claim(order, claim) {
+                claim.amount < call.amount
+            } else {
+                claim.is_foreign_refund() || claim.is_offset()
+            }
         };
-        self.refunds.get(&order)?.iter().filter_map(crossed_at).max()
+        let is_unanswered = call.status == RefundStatus::Unknown && call.amount.is_positive();
+        is_unanswered && self.claim_of(order, call).is_some_and(is_covered)
+    }
+
+    /// When the latest of an order's unanswered calls was noted whose claim has been covered otherwise.
+    pub fn crossed_call(&self, order: OrderId) -> Option<Timestamp> {
+        let crossed = self.refunds.get(&order)?.iter().filter(|it| self.is_crossed(order, it));
+        crossed.map(|it| it.at).max()
     }
 
     /// What the provider has returned of an order's money, or is returning. For the new order of an exchange, it is the

@@ -36,9 +36,7 @@ pub(super) async fn holds(context: &Context, id: OrderId, exits: &[Exit]) -> Res
             }
         }
     }
-    let now = context.live().backend.now();
-    let is_awaited = |at| u128::from(now.since_ms(at)) <= payments::WEBHOOK_WITHIN.as_millis();
-    if let Some(payment) = payments.all().find(|it| it.crossed_call.is_some_and(is_awaited)) {
+    if let Some(payment) = payments.all().find(|it| it.has_crossed_call) {
         add(HoldReason::CrossedRefund, payment.order);
     }
     let own = context.read(id.home(), |ledger, _| {

@@ -94,8 +94,8 @@ pub(super) fn problem(reason: HoldReason) -> Problem {
             "the provider has refunded money that could not be offset against what is owed; check its dashboard, and send `despite_dispute` to pay anyway",
         ),
         HoldReason::CrossedRefund => (
-            Code::NOT_READY,
-            "a refund without an answer has crossed another one; this waits for the provider's webhook, for at most a day",
+            Code::PAYMENT_DISPUTED,
+            "a refund without an answer has crossed another one, and the provider may have made both; check its dashboard, and send `despite_dispute` to pay anyway",
         ),
         HoldReason::PayoutFiles => (
             Code::BANK_CHECK_NEEDED,

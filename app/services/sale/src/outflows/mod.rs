@@ -119,6 +119,8 @@ pub fn may_refund(context: &Context) -> Arc<MayRefund> {
 async fn check_call(context: &Context, order: OrderId) -> Result<(), Problem> {
     let mut holds = read_payments(context, order).await?;
     holds.extend(find::holds(context, order, &[Exit::Call]).await?);
+    // The worker applies this hold itself, because it turns the claim into a debt if the hold lasts.
+    holds.retain(|hold| hold.reason != HoldReason::CrossedRefund);
     holds.first().map_or(Ok(()), |hold| Err(hold.problem()))
 }
 

@@ -11,7 +11,7 @@ use base::Context;
 use ledger::exchanges::ExchangeLink;
 use ledger::orders::Order;
 use ledger::payments::SuspensionCause;
-use ledger::{Ledger, OrderId, Timestamp};
+use ledger::{Ledger, OrderId};
 
 use crate::orders::credit_balances::Unspent;
 use crate::orders::origin::{
@@ -26,7 +26,7 @@ pub(super) struct Payment {
     pub suspensions: Vec<SuspensionCause>,
     pub is_disputed: bool,
     /// See [`Ledger::crossed_call`].
-    pub crossed_call: Option<Timestamp>,
+    pub has_crossed_call: bool,
     /// Whether it has a loss that may not be assigned to the right one of its exchanges yet.
     pub may_lack_money: bool,
     earlier: Option<ExchangeLink>,
@@ -40,7 +40,7 @@ impl Payment {
             account: None,
             suspensions: Vec::new(),
             is_disputed: false,
-            crossed_call: None,
+            has_crossed_call: false,
             may_lack_money: false,
             earlier: None,
         }
@@ -54,7 +54,7 @@ impl Payment {
             account: online.map(|it| it.account().to_owned()),
             suspensions: Vec::from_iter(suspensions.filter(|it| it.is_open).map(|it| it.cause)),
             is_disputed: ledger.is_disputed(order.id),
-            crossed_call: ledger.crossed_call(order.id),
+            has_crossed_call: ledger.crossed_call(order.id).is_some(),
             may_lack_money: false,
             earlier: order.exchanged_from(),
         }
