@@ -247,3 +247,5 @@ pub const MOVES_MAILED: u16 = 8;
 pub const MAILBOXES: u16 = 8;
 /// From this cluster version on, a pause of the sale stops the clock of every turn in its waiting room (ADR 0157).
 pub const PAUSES_STOP_TURNS: u16 = 8;
+/// From this cluster version on, a pay request that is repeated after its decline begins no further attempt.
+pub const PAY_REQUESTS: u16 = 8;

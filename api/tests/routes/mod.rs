@@ -218,6 +218,24 @@ async fn best_available_respects_price_section_and_accessibility_until_not_enoug
 }
 
 #[tokio::test]
+async fn a_declined_payment_that_is_repeated_with_its_key_uses_up_no_attempt() {
+    let server = TestServer::start().await;
+    let event = server.event(|_| ()).await;
+    let ann = server.token("ann", "buyer").await;
+    for seats in [json!(["A-2-1"]), json!(["A-2-2", "B-left-1-1", "C-1-1"])] {
+        let want = json!({"event_id": event, "seat_ids": seats});
+        let order = server.post(RESERVE, &ann, want).await.expect(201);
+        let path = format!("{}/pay", order_path(&order));
+        let pay = |key: &'static str, method: &str| server.keyed(&path, &ann, key, json!({"payment_method": method}));
+        for (key, left) in [("one", 2), ("one", 2), ("two", 1), ("one", 1), ("two", 1)] {
+            let declined = pay(key, "pm_decline").await.refused(402, "PAYMENT_DECLINED");
+            assert_eq!(declined["attempts_left"], left, "{key}");
+        }
+        pay("one", "pm_ok").await.expect(200);
+    }
+}
+
+#[tokio::test]
 async fn seats_stay_held_after_two_declined_payments_and_are_released_after_the_third() {
     let server = TestServer::start().await;
     let event = server.event(|_| ()).await;

@@ -122,7 +122,9 @@ impl Ledger {
             attempt: order.attempts,
         };
         self.payments.change(key, |attempt| {
-            attempt.rare.set_method(proof);
+            let (_, mark) = super::request_mark::split_mark(attempt.rare.method());
+            let method = format!("{proof}{mark}");
+            attempt.rare.set_method(&method);
             attempt.enter(AttemptState::Resuming, now);
         });
     }

@@ -5,6 +5,7 @@ use probes::planted;
 use super::Paid;
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::rare_fields::{RareFields, RefundDetails};
+use super::request_mark::split_mark;
 use super::test_money::split_test_method;
 use crate::Money;
 use crate::change::Change;
@@ -28,6 +29,7 @@ impl Ledger {
         price: Option<Money>,
         now: Timestamp,
     ) -> Outcome {
+        let is_repeated = self.was_declined(id, method);
         let Some(order) = self.orders.get_mut(&id) else {
             let closed = self.closed.get(id).ok_or(Rejection::OrderUnknown)?;
             let mine = closed.buyer == buyer;
@@ -55,11 +57,18 @@ impl Ledger {
             probes::reached(probes::Mark::PaidTooLate);
             return Err(Rejection::HoldExpired);
         }
+        if is_repeated {
+            return self.payment_acceptance(id);
+        }
         let is_by_provider = !super::is_office_method(method) && order.amount().is_positive();
         if order.attempts >= PAYMENT_ATTEMPTS_MAX || is_by_provider && order.attempts_left() == 0 {
             return Err(Rejection::PaymentAttemptsMax);
         }
-        if split_test_method(method, self.version).0.len() > PAYMENT_METHOD_BYTES_MAX {
+        let (mut token, _) = split_test_method(method, self.version);
+        if self.version >= version::PAY_REQUESTS {
+            (token, _) = split_mark(token);
+        }
+        if token.len() > PAYMENT_METHOD_BYTES_MAX {
             return Err(Rejection::TextTooLong);
         }
         let asked = order.amount();

@@ -256,7 +256,7 @@ impl Payments {
             opened_s: attempt.opened_s.seconds(),
             amount: attempt.amount,
             currency: attempt.currency,
-            method: attempt.rare.method().to_owned(),
+            method: super::request_mark::split_mark(attempt.rare.method()).0.to_owned(),
             reference: attempt.reference.clone(),
             unknown: attempt.unknown,
             resumes: attempt.state == AttemptState::Resuming,

@@ -162,8 +162,9 @@ impl<D: Endpoint> BuyerClient<D> {
             0 => self.give_back(order).await,
             1 => _ = self.pay(order, "pm_ok").await,
             _ => {
-                for _ in 0..=ledger::limits::PAYMENT_ATTEMPTS_MAX {
-                    self.pay(order, "pm_declined").await;
+                for attempt in 0..=ledger::limits::PAYMENT_ATTEMPTS_MAX {
+                    let body = json!({"payment_method": "pm_declined"});
+                    self.pay_with_key(order, &body, &format!("pay-{attempt}")).await;
                 }
             }
         }

@@ -355,16 +355,18 @@ impl<D: Endpoint> BuyerClient<D> {
     }
 
     async fn pay_with(&self, order: &Success, body: &Value) -> String {
+        self.pay_with_key(order, body, "pay").await
+    }
+
+    /// After a decline, the same payment method needs another `key` for a further attempt.
+    pub(super) async fn pay_with_key(&self, order: &Success, body: &Value, key: &str) -> String {
         let path = format!("/api/v1/orders/{}/pay", order.order);
         let mut body = body.clone();
         if let Some(account) = self.payment_account(order).await {
             body["account"] = account;
         }
         for _ in 0..14 {
-            let reply = self
-                .client
-                .call_until_final(10, "POST", &path, Some("pay"), &body)
-                .await;
+            let reply = self.client.call_until_final(10, "POST", &path, Some(key), &body).await;
             match &reply {
                 Reply::Answered(200, answer) => {
                     let paid = paid(order, answer);

@@ -9,8 +9,14 @@ use sale::checkout::pay::{self, PayOutcome};
 
 use crate::CoreState;
 
-pub async fn order_pay(state: &CoreState, caller: Caller, id: &str, request: PayRequest) -> Result<Response, Problem> {
-    pay::pay(state, caller, id, request).await.map(respond)
+pub async fn order_pay(
+    state: &CoreState,
+    caller: Caller,
+    id: &str,
+    key: Option<String>,
+    request: PayRequest,
+) -> Result<Response, Problem> {
+    pay::pay(state, caller, id, key, request).await.map(respond)
 }
 
 pub async fn order_pay_resume(

@@ -352,7 +352,7 @@ rows! { orders_rows:
     /// Pays an order, or issues the tickets of a free one. A repeated request returns the outcome.
     order_pay(id): POST "/api/v1/orders/{id}/pay", json orders::PayRequest -> 200 orders::PayAnswer {
         access: BUYERS, load: Pay, scope: Order, domain: Order, key: Ledger, body: SMALL,
-        response: handlers::orders::pay::order_pay(caller, id, json),
+        response: handlers::orders::pay::order_pay(caller, id, sent_key, json),
         openapi: [also(202, "The payment is being processed, or the buyer has to confirm it")],
     }
     /// Continues a payment after the buyer has confirmed or declined it. The provider is asked for the outcome.

@@ -467,7 +467,10 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderMap) 
                 account: Some(form.get("account").to_owned()).filter(|it| !it.is_empty()),
                 price: amount.map(|amount| ExpectedPrice { amount, currency: None }),
             };
-            let call = calls::order_pay(&id, &request).key(form.get("key"));
+            let call = match form.get("key") {
+                "" => calls::order_pay(&id, &request),
+                key => calls::order_pay(&id, &request).key(key),
+            };
             match caller.send(call).await {
                 // The order costs something by now, and its page asks for a card.
                 Err(refusal) if method.is_none() && refusal.is(Code::BODY_INVALID) => Ok(redirect(&own)),

@@ -9,7 +9,7 @@ use api_types::orders::{BuyerActionView, ExpectedPrice, PayRequest, Price, Resum
 use api_types::problem::{Code, Problem};
 use base::auth::Task;
 use base::identity::{Caller, hmac};
-use base::{Context, rejections};
+use base::{Context, idempotency, rejections};
 use hmac::Mac;
 use ledger::command::Command;
 use ledger::limits::PAYMENT_METHOD_BYTES_MAX;
@@ -56,8 +56,15 @@ pub enum PayOutcome {
     Pending,
 }
 
-/// Pays the caller's order, or issues the tickets of one that costs nothing.
-pub async fn pay(context: &Context, caller: Caller, id: &str, request: PayRequest) -> Result<PayOutcome, Problem> {
+/// Pays the caller's order, or issues the tickets of one that costs nothing. A request with the `key` and
+/// the payment method of a declined one gets that answer again, and uses up no attempt.
+pub async fn pay(
+    context: &Context,
+    caller: Caller,
+    id: &str,
+    key: Option<String>,
+    request: PayRequest,
+) -> Result<PayOutcome, Problem> {
     let buyer = caller.require_buyer()?;
     let method = request.payment_method;
     if let Some(method) = &method {
@@ -80,7 +87,7 @@ pub async fn pay(context: &Context, caller: Caller, id: &str, request: PayReques
         // A free order needs no card, and does not count towards the limit per card.
         (String::new(), None)
     } else {
-        method_at_account(context, &found, method, request.account.as_deref()).await?
+        method_at_account(context, &found, method, request.account.as_deref(), key).await?
     };
     let price = match request.price {
         Some(price) => check_expected_price(price, context, order)?,
@@ -104,6 +111,7 @@ async fn method_at_account(
     found: &FoundOrder,
     method: Option<String>,
     account: Option<&str>,
+    key: Option<String>,
 ) -> Result<(String, Option<Instrument>), Problem> {
     let account = orders::payment_account::chosen(context, found, account)?;
     let gateway = &*account.gateway;
@@ -131,8 +139,16 @@ async fn method_at_account(
     } else {
         stored
     };
-    let is_marked = gateway.mode() == payments::AccountMode::Test
-        && context.read(found.id().home(), |it, _| it.version())? >= ledger::version::TEST_PAYMENTS;
+    let version = context.read(found.id().home(), |it, _| it.version())?;
+    let stored = match key.filter(|_| version >= ledger::version::PAY_REQUESTS) {
+        Some(key) => {
+            let parts = [key.as_bytes(), account.name.as_bytes(), method.as_bytes()];
+            let digest = idempotency::hash(&context.config.idempotency_key, &parts);
+            ledger::payments::method_of_request(&stored, digest as u64)
+        }
+        None => stored,
+    };
+    let is_marked = gateway.mode() == payments::AccountMode::Test && version >= ledger::version::TEST_PAYMENTS;
     Ok(if is_marked {
         (ledger::payments::test_method(&stored), instrument)
     } else {
