@@ -641,6 +641,31 @@ async fn of_two_names_for_one_ticket_the_second_clerk_chooses() {
 }
 
 #[tokio::test]
+async fn an_outdated_checkout_keeps_the_answers_that_were_saved_meanwhile() {
+    let server = TestServer::start().await;
+    let event = theatre(&server).await;
+    let question = json!({"kind": "text", "text": "Meal", "optional": true});
+    let about = json!({"starts_at": START, "time_zone": "UTC", "questions": [question]});
+    let shown = change_event(&server, &event, json!({ "about": about })).await;
+    let question = shown["about"]["questions"][0]["id"].as_str().expect("an id");
+    let (mut ann, token) = (signed_in(&server, "ann").await, server.token("ann", "buyer").await);
+    let seats = ann.open(&format!("/e/{event}/seats")).await;
+    let found = ann.find(&seats, &[]).await.path;
+    let order = found.split('?').next().unwrap_or_default().trim_end_matches("/found");
+    let path = format!("{}/answers", order.replace("/o/", "/api/v1/orders/"));
+    let meals = |meals: [&str; 2]| json!({"tickets": meals.map(|it| json!({ question: it }))});
+    server.patch(&path, &token, meals(["Fish", "Fish"])).await.expect(200);
+
+    let checkout = ann.open(order).await;
+    server.patch(&path, &token, meals(["Rice", "Fish"])).await.expect(200);
+    let second = format!("a.1.{question}");
+    ann.press(&checkout, "Pay €136", &[(&second, "Soup")]).await;
+    let stored = server.get(&path, &token).await.expect(200);
+    assert_eq!(stored["tickets"][0]["answers"][question], "Rice");
+    assert_eq!(stored["tickets"][1]["answers"][question], "Soup");
+}
+
+#[tokio::test]
 async fn of_two_requests_that_expect_one_version_one_is_refused() {
     let server = TestServer::start().await;
     let event = format!("/api/v1/events/{}", theatre(&server).await);

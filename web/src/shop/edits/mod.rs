@@ -19,12 +19,12 @@
 //!
 //! Refusing every outdated form would stop people who edit different fields, and a comparison in each handler could be
 //! forgotten. Two edits of one long text are a conflict. An order's answers, names and pro forma invoices and an entry
-//! of a waiting list have no version, so the later of two saves within milliseconds wins. The checkout is a
-//! confirmation, and stores the answers that it shows.
+//! of a waiting list have no version, so the later of two saves within milliseconds wins. The checkout has no
+//! page for conflicts, and only leaves out unchanged answers (`pages/holders.rs`).
 
 mod conflict;
 mod controls;
-mod digests;
+pub(super) mod digests;
 mod lists;
 mod merge;
 

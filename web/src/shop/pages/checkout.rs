@@ -22,7 +22,7 @@ use super::current_order::CurrentOrder;
 use super::entries::{Entries, single_tickets};
 use super::extras_links;
 use super::found::Offered;
-use super::holders::Holders;
+use super::holders::{Holders, stored_digests};
 use super::order::{SeatLine, held_until, lines};
 use super::order_query::{OrderQuery, Reason};
 use super::unpaid::{self, Unpaid};
@@ -310,6 +310,7 @@ pub async fn checkout(
         };
         holders.incomplete = query.has(Reason::Unanswered).then_some(notice);
         holders.terms = checkout_terms(shop, event, order, language);
+        holders.stored = Some(stored_digests(answers));
         holders
     });
     let mut holders = holders.filter(|it| !it.groups.is_empty());

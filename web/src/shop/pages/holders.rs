@@ -15,6 +15,7 @@ use serde::Deserialize;
 
 use crate::shop::after_sale::protection_terms;
 use crate::shop::areas::product_name;
+use crate::shop::edits::digests::{self, Digests};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::{
     Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, private_html, redirect,
@@ -39,6 +40,8 @@ pub struct Holders {
     pub incomplete: Option<&'static str>,
     /// See [`protection_terms`].
     pub terms: Option<String>,
+    /// See [`stored_digests`]. Only the checkout has it, because other forms are merged.
+    pub stored: Option<String>,
 }
 
 pub struct Group {
@@ -162,6 +165,7 @@ impl Holders {
             not_asked,
             incomplete: None,
             terms: protection_terms(event, language).map(str::to_owned),
+            stored: None,
         }
     }
 
@@ -326,12 +330,34 @@ pub fn request(form: &Form) -> Option<AnswersRequest> {
     })
 }
 
-/// Stores the answers that a form contains.
-pub async fn save(caller: &Caller, order: &str, form: &Form) -> Result<(), Refusal> {
-    match request(form) {
-        Some(request) => store(caller, order, request).await.map(drop),
-        None => Ok(()),
+/// The digests of the stored answers, by which [`save`] recognizes those that the buyer has not changed.
+pub fn stored_digests(loaded: &AnswersView) -> String {
+    let mut stored = Digests::new();
+    let of_tickets = loaded.tickets.iter().map(|it| &it.answers);
+    for (at, answers) in std::iter::once(&loaded.order).chain(of_tickets).enumerate() {
+        for (id, answer) in answers {
+            stored.insert(format!("{at}.{id}"), [digests::of_value(answer)].into());
+        }
     }
+    digests::encode(&stored)
+}
+
+/// Stores the answers that a form contains. With [`Holders::stored`], unchanged ones are left out, because a clerk may
+/// have entered newer ones.
+pub async fn save(caller: &Caller, order: &str, form: &Form) -> Result<(), Refusal> {
+    let Some(mut request) = request(form) else {
+        return Ok(());
+    };
+    if let Some(Ok(stored)) = form.all("stored_answers").next().map(digests::decode) {
+        let all = std::iter::once(&mut request.order).chain(&mut request.tickets);
+        for (at, answers) in all.enumerate() {
+            answers.retain(|id, answer| match stored.get(&format!("{at}.{id}")) {
+                Some(shown) => !shown.contains(&digests::of_value(answer)),
+                None => !answer.trim().is_empty(),
+            });
+        }
+    }
+    store(caller, order, request).await.map(drop)
 }
 
 /// Stores answers, except for questions that the organizer has changed or removed meanwhile. Returns whether some were
