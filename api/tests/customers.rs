@@ -228,6 +228,22 @@ async fn an_erasure_reaches_the_orders_whose_address_a_clerk_has_corrected() {
     assert_eq!(listed["orders"][0]["order_id"], id(&unrelated));
 }
 
+#[tokio::test]
+async fn the_owner_of_a_second_mistyped_address_does_not_keep_the_customers_name() {
+    let server = TestServer::start().await;
+    let olga = server.token("olga", "organizer").await;
+    let event = event(&server, |_| {}).await;
+    let customer = json!({"name": "Rita Rosen", "email": "riat@example.org"});
+    let order = sell(&server, &olga, &event, customer).await;
+    redirect(&server, &olga, &order, GRETA).await;
+    redirect(&server, &olga, &order, RITA).await;
+    for (email, has_name) in [("riat@example.org", false), (GRETA, false), (RITA, true)] {
+        let person = server.sign_in(email).await;
+        let data = server.get("/api/v1/me/data", &person).await.expect(200);
+        assert_eq!(data.to_string().contains("Rosen"), has_name, "{data}");
+    }
+}
+
 /// A restore repeats an erasure in the people's store alone, as this test does.
 #[tokio::test]
 async fn a_corrected_address_that_an_erasure_has_left_is_erased_by_the_next_pass() {

@@ -57,7 +57,7 @@ pub(super) async fn move_tickets(
         renew(context, *ticket).await?;
     }
     if let Some(address) = next.filter(|_| to != order.buyer && !unused.is_empty()) {
-        enter_customer(context, order, address).await?;
+        enter_customer(context, order, address, true).await?;
     }
     for (from, tickets) in &unused {
         give(context, record, tickets, *from, to).await?;
@@ -99,12 +99,29 @@ fn unused_by_holder(context: &Context, order: &Order) -> Result<BTreeMap<BuyerId
     Ok(unused)
 }
 
-/// Stores the name and the language of the order for the owner of `address`.
-async fn enter_customer(context: &Context, order: &Order, address: &Address) -> Result<(), Problem> {
+/// Removes the customer's name from the record of the order's corrected address, before `next` replaces that address.
+/// Its owner may be a stranger too, who can download the record.
+pub(super) async fn remove_name(context: &Context, order: &Order, next: Option<&Address>) -> Result<(), Problem> {
+    let Some(present) = corrected_recipient(context, order)? else {
+        return Ok(());
+    };
+    let person = |address: &Address| context.config.people.person_id(address);
+    let owner = person(&present);
+    let has_record = read_people(&*context.backend, |people, _| {
+        people.customer(owner, order.id).is_some_and(|it| !it.is_empty())
+    });
+    if has_record && owner != order.buyer && Some(owner) != next.map(person) {
+        enter_customer(context, order, &present, false).await?;
+    }
+    Ok(())
+}
+
+/// Stores the language of the order for the owner of `address`, and the name if they are its customer.
+async fn enter_customer(context: &Context, order: &Order, address: &Address, is_customer: bool) -> Result<(), Problem> {
     let entered = context.order_profile(order.buyer, order.id)?;
     let language = entered.as_ref().map(|it| it.language).unwrap_or_default();
     let mut profile = Profile::new(address.to_string(), language);
-    profile.name = entered.and_then(|it| it.name);
+    profile.name = entered.and_then(|it| it.name).filter(|_| is_customer);
     let command = PeopleCommand::SetCustomer {
         person: context.config.people.person_id(address),
         order: order.id,

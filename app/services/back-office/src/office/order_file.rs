@@ -27,7 +27,7 @@ use sale::orders::corrections::report_correction;
 use sale::orders::recipient::{MailTo, open_mail_to, order_file_of, own_address, stored_mail_to, unreadable};
 use sale::orders::{FoundOrder, answers_kept_until, find_visible};
 
-use super::corrected_address::move_tickets;
+use super::corrected_address::{move_tickets, remove_name};
 use super::new_codes::commit;
 
 const NOTE_CHARS_MAX: usize = 2_000;
@@ -119,7 +119,11 @@ pub async fn set_mail_to(
     let address = seal_mail_to(context, &found, typed.as_ref(), request.language).await?;
     // First, so that a repeated request still finds the wrong address.
     let has_new_codes = match &found {
-        FoundOrder::Open(order) => Box::pin(move_tickets(context, &record, order, typed.as_ref())).await?,
+        FoundOrder::Open(order) => {
+            let has_new_codes = Box::pin(move_tickets(context, &record, order, typed.as_ref())).await?;
+            Box::pin(remove_name(context, order, typed.as_ref())).await?;
+            has_new_codes
+        }
         FoundOrder::Closed(_) => false,
     };
     let command = PeopleCommand::SetMailTo {
