@@ -91,6 +91,22 @@ async fn the_last_adults_ticket_follows_a_childs_ticket_that_was_transferred_alo
     family.give_up("returns", &[1], 5_000).await.expect(202);
 }
 
+#[tokio::test]
+async fn of_two_simultaneous_requests_for_the_adults_tickets_one_is_refused() {
+    for (route, status) in [("returns", 202), ("resales", 204)] {
+        let family = Family::new().await;
+        let (one, other) = (family.give_up(route, &[0], 5_000), family.give_up(route, &[1], 5_000));
+        let (one, other) = futures::future::join(one, other).await;
+        let (accepted, refused) = if one.status == status {
+            (one, other)
+        } else {
+            (other, one)
+        };
+        accepted.expect(status);
+        assert_refused(refused);
+    }
+}
+
 /// A listed ticket still admits, and the adult's listing could sell first.
 #[tokio::test]
 async fn the_last_adults_ticket_is_not_listed_while_the_childs_is_valid() {

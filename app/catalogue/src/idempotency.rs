@@ -7,8 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use ledger::Timestamp;
 
-use super::Capacity;
 use super::commands::{CatalogueAcceptance, CatalogueOutcome, CatalogueRejection};
+use super::{Capacity, Catalogue};
 
 /// How long a key stays bound.
 pub const KEY_BOUND_MS: u64 = 24 * 3_600_000;
@@ -50,6 +50,13 @@ pub struct IdempotencyKeys {
     by_caller: BTreeSet<(u128, Timestamp, u128)>,
     /// The number of bindings of each caller who has any.
     counts: BTreeMap<u128, usize>,
+}
+
+impl Catalogue {
+    /// The stored binding with the caller and the key of `binding`.
+    pub fn key_binding(&self, binding: &KeyBinding) -> Option<KeyBinding> {
+        self.idempotency_keys.bindings.get(&binding.slot()).copied()
+    }
 }
 
 impl IdempotencyKeys {

@@ -29,6 +29,7 @@ use sale::mails::outbox::{queue_mail, queue_tickets, seal_email};
 use sale::mails::seat_words;
 use sale::orders::conditions::{self, Destination};
 use sale::orders::contact::{Contact, contact};
+use sale::orders::holder_lock::locked;
 use sale::orders::{Answered, holder_answers, save_holder_answers};
 use sale::tickets::days::Schedule;
 use sale::tickets::show::{ticket_kind, ticket_type};
@@ -118,26 +119,30 @@ pub async fn create(context: &Context, caller: Caller, request: OfferRequest) ->
     };
     let ids: Vec<TicketId> = tickets.iter().map(|ticket| ticket.id()).collect();
     let destination = Destination::Recipient(recipient);
-    conditions::check_handover(context, &record, buyer, &ids, destination).await?;
-    let mut offered = Vec::new();
-    let mut refused = None;
-    for ticket in &tickets {
-        let offer = TicketOffer { to: recipient, until };
-        match create_offer(context, ticket.id(), buyer, Some(offer)).await {
-            Ok(()) => offered.push(ticket.id()),
-            Err(problem) => {
-                refused = Some(problem);
-                break;
+    let change = async {
+        conditions::check_handover(context, &record, buyer, &ids, destination).await?;
+        let mut offered = Vec::new();
+        let mut refused = None;
+        for ticket in &tickets {
+            let offer = TicketOffer { to: recipient, until };
+            match create_offer(context, ticket.id(), buyer, Some(offer)).await {
+                Ok(()) => offered.push(ticket.id()),
+                Err(problem) => {
+                    refused = Some(problem);
+                    break;
+                }
             }
         }
-    }
-    if let Some(problem) = refused {
-        // All of them, or none.
-        for ticket in offered {
-            create_offer(context, ticket, buyer, None).await?;
+        if let Some(problem) = refused {
+            // All of them, or none.
+            for ticket in offered {
+                create_offer(context, ticket, buyer, None).await?;
+            }
+            return Err(problem);
         }
-        return Err(problem);
-    }
+        Ok(())
+    };
+    locked(context, &[(buyer, record.plan.event)], Box::pin(change)).await?;
     let giver = contact(context, buyer);
     let language = context.language_of(buyer);
     let profile = Profile::new(address.to_string(), language);
@@ -297,23 +302,28 @@ pub async fn accept(context: &Context, caller: Caller, request: AcceptRequest) -
         let key = (ticket.buyer, ticket.section.event);
         by_sender.entry(key).or_default().push(ticket.id);
     }
-    for ((sender, event), ids) in by_sender {
-        let record = context.event(event)?;
-        conditions::check_acceptance(context, &record, sender, buyer, &ids).await?;
-    }
-    for (ticket, answered) in &tickets {
-        save_holder_answers(context, buyer, ticket, answered).await?;
-    }
-    // The recipient's home decides about the tickets of all shards.
-    let mut by_home: BTreeMap<ShardId, Vec<TicketId>> = BTreeMap::new();
-    for (ticket, _) in &tickets {
-        let record = context.event(ticket.section.event)?;
-        let home = context.introduce(&record.plan, Claimant::Person(buyer), ticket.id.shard());
-        by_home.entry(home.await?).or_default().push(ticket.id);
-    }
-    for (shard, ids) in by_home {
-        accept_offer(context, shard, ids, buyer).await?;
-    }
+    let senders = Vec::from_iter(by_sender.keys().copied());
+    let change = async {
+        for ((sender, event), ids) in by_sender {
+            let record = context.event(event)?;
+            conditions::check_acceptance(context, &record, sender, buyer, &ids).await?;
+        }
+        for (ticket, answered) in &tickets {
+            save_holder_answers(context, buyer, ticket, answered).await?;
+        }
+        // The recipient's home decides about the tickets of all shards.
+        let mut by_home: BTreeMap<ShardId, Vec<TicketId>> = BTreeMap::new();
+        for (ticket, _) in &tickets {
+            let record = context.event(ticket.section.event)?;
+            let home = context.introduce(&record.plan, Claimant::Person(buyer), ticket.id.shard());
+            by_home.entry(home.await?).or_default().push(ticket.id);
+        }
+        for (shard, ids) in by_home {
+            accept_offer(context, shard, ids, buyer).await?;
+        }
+        Ok(())
+    };
+    locked(context, &senders, Box::pin(change)).await?;
     // A repeated request has received nothing.
     let received = tickets.iter().map(|(ticket, _)| *ticket);
     let received: Vec<Ticket> = received.filter(|ticket| ticket.buyer != buyer).collect();

@@ -14,6 +14,7 @@ use ledger::{BuyerId, EventId, Money, Rejection, SectionKey, SectionNo, TicketId
 use sale::events::holder_rules::end_of_resale;
 use sale::orders::conditions::Destination;
 use sale::orders::held_tickets::reserved_until;
+use sale::orders::holder_lock::locked;
 use sale::orders::{companions, conditions};
 use sale::outflows::{self, Cleared, Outflow};
 
@@ -21,6 +22,13 @@ use super::own_tickets;
 
 /// Puts tickets on sale.
 pub async fn create(context: &Context, caller: Caller, request: ResaleRequest) -> Result<(), Problem> {
+    let buyer = caller.require_buyer()?;
+    let event = own_tickets(context, &caller, &request.ticket_ids).await?[0].event();
+    let change = Box::pin(list_tickets(context, caller, request));
+    locked(context, &[(buyer, event)], change).await
+}
+
+async fn list_tickets(context: &Context, caller: Caller, request: ResaleRequest) -> Result<(), Problem> {
     let buyer = caller.require_buyer()?;
     let tickets = own_tickets(context, &caller, &request.ticket_ids).await?;
     let event = tickets[0].event();

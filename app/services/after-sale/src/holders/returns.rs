@@ -10,6 +10,7 @@ use ledger::command::Command;
 use ledger::credit::Credit;
 use ledger::{BuyerId, IssuerId, Money, OrderId, Rejection, TicketId};
 use sale::events::holder_rules::{have_returns_ended, stated_refund};
+use sale::orders::holder_lock::locked;
 use sale::orders::{companions, conditions, status};
 use sale::outflows::{self, Outflow};
 
@@ -19,6 +20,17 @@ use super::resales::resell;
 
 /// Returns tickets, and begins the refund to the payment of their order.
 pub async fn create(context: &Context, caller: Caller, request: ReturnRequest) -> Result<OrderStatusAnswer, Problem> {
+    let buyer = caller.require_buyer()?;
+    let event = own_tickets(context, &caller, &request.ticket_ids).await?[0].event();
+    let change = Box::pin(return_tickets(context, caller, request));
+    locked(context, &[(buyer, event)], change).await
+}
+
+async fn return_tickets(
+    context: &Context,
+    caller: Caller,
+    request: ReturnRequest,
+) -> Result<OrderStatusAnswer, Problem> {
     let buyer = caller.require_buyer()?;
     let tickets = own_tickets(context, &caller, &request.ticket_ids).await?;
     let order = tickets[0].order();

@@ -37,20 +37,21 @@ pub async fn choose(
         Some(price) => check_expected_price(price, context, order)?,
         None => None,
     };
-    let until = if held.is_by_bank_transfer() {
-        held.until
+    let (until, price) = if held.is_by_bank_transfer() {
+        (held.until, expected.unwrap_or(held.amount()))
     } else {
-        Box::pin(prepare(context, &record, &held)).await?
+        let until = Box::pin(prepare(context, &record, &held)).await?;
+        (until, super::expected_price::as_checked(&record, &held, expected)?)
     };
     let command = Command::ChooseBankTransfer {
         order,
         buyer,
-        price: expected.unwrap_or(held.amount()),
+        price,
         until,
     };
     let within = context.config.limits.deadline;
-    let committed = context.backend.propose(order.home(), command, within);
-    let committed = committed.await?;
+    let start = async { Ok(context.backend.propose(order.home(), command, within).await?) };
+    let committed = conditions::while_met(context, &held, start).await?;
     let chosen_at = committed.at;
     committed.outcome.map_err(|why| match why {
         Rejection::PriceChanged { price } => changed(&Price::of(&record, price.0)),

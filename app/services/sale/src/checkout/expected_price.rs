@@ -6,6 +6,8 @@
 use api_types::orders::{ExpectedPrice, Price};
 use api_types::problem::{Code, Problem};
 use base::Context;
+use catalogue::EventRecord;
+use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::{Money, OrderId};
 use serde_json::json;
@@ -29,6 +31,15 @@ pub(crate) fn check_expected_price(
     match found.phase() {
         OrderPhase::Held if !is_same => Err(changed(&price)),
         _ => Ok(Some(Money(expected_price.amount))),
+    }
+}
+
+/// The price for the ledger to compare, so that a held order is paid with the ticket types whose conditions were
+/// checked. Another request can change them until the payment begins.
+pub(crate) fn as_checked(record: &EventRecord, order: &Order, expected: Option<Money>) -> Result<Money, Problem> {
+    match expected {
+        Some(expected) if expected != order.amount() => Err(changed(&Price::of(record, order.amount().0))),
+        _ => Ok(order.amount()),
     }
 }
 

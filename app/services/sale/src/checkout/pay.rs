@@ -24,6 +24,7 @@ use tokio::time::{Instant, sleep_until, timeout};
 
 use super::expected_price::{self, check_expected_price};
 use super::payable;
+use crate::orders::conditions::Need;
 use crate::orders::view::buyer_action_view;
 use crate::orders::{self, FoundOrder, answers, conditions, find};
 use crate::receipts::address;
@@ -72,7 +73,10 @@ pub async fn pay(
     }
     let mut found = orders::find_own_held(context, id, buyer).await?;
     let is_open = matches!(found, FoundOrder::Open(_));
-    if is_open && (method.is_none() || found.is_free()) {
+    // The checks of an open order report a missing event.
+    let with_children = context.event(found.event()).ok();
+    let with_children = with_children.filter(|it| Need::Adult.exists_at(it));
+    if is_open && (method.is_none() || found.is_free() || with_children.is_some()) {
         // The ticket types, and with them the price, may have been changed through another node a moment ago.
         (found, _) = orders::find_visible(context, id, &caller, Task::Counter, true).await?;
     }
@@ -93,6 +97,14 @@ pub async fn pay(
         Some(price) => check_expected_price(price, context, order)?,
         None => None,
     };
+    let held = match &found {
+        FoundOrder::Open(held) if held.phase() == OrderPhase::Held => Some(&**held),
+        _ => None,
+    };
+    let price = match with_children.zip(held) {
+        Some((record, held)) => Some(expected_price::as_checked(&record, held, price)?),
+        None => price,
+    };
     if let Some(card) = instrument {
         let record = context.event(found.event())?;
         context
@@ -100,7 +112,11 @@ pub async fn pay(
             .await?;
     }
     let deadline = Instant::now() + context.config.limits.pay_wait;
-    let index = start_payment(context, order, buyer, token, instrument, price).await?;
+    let start = Box::pin(start_payment(context, order, buyer, token, instrument, price));
+    let index = match held {
+        Some(held) => conditions::while_met(context, held, start).await?,
+        None => start.await?,
+    };
     wait_for_outcome(context, order, index, deadline, not_paid).await
 }
 

@@ -3,8 +3,8 @@
 //!
 //! The required ticket ([`Need`]) can be in the same order, or can be a paid ticket that the buyer already holds. The
 //! ledger does not enforce these requirements (ADR 0137). This module therefore checks them again before a payment, and
-//! before a ticket is returned, resold or transferred. The checks are not atomic, so simultaneous requests can get
-//! around them.
+//! before a ticket is returned, resold or transferred. A holder's requests take the
+//! [lock](super::holder_lock) from their check to their commit.
 
 use std::collections::BTreeMap;
 
@@ -15,6 +15,8 @@ use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::seats::TicketState;
 use ledger::{BuyerId, SectionNo, TicketId};
+
+use super::holder_lock::locked;
 
 /// The section and the type of a ticket.
 pub type Place = (SectionNo, u8);
@@ -30,7 +32,7 @@ pub enum Need {
 impl Need {
     pub const ALL: [Self; 2] = [Self::Ticket, Self::Adult];
 
-    fn exists_at(self, record: &EventRecord) -> bool {
+    pub(crate) fn exists_at(self, record: &EventRecord) -> bool {
         match self {
             Self::Ticket => record.details.areas.iter().any(|it| it.needs_ticket),
             Self::Adult => record.details.ticket_types.iter().any(|it| it.needs_adult),
@@ -139,12 +141,39 @@ pub async fn check_order(
 /// customer's admission ticket.
 pub(crate) async fn check_payment(context: &Context, order: &Order) -> Result<(), Problem> {
     let record = context.event(order.event)?;
-    let applies = |need: &Need| need.exists_at(&record) && (*need == Need::Adult || !order.is_by_office());
-    let needs: Vec<Need> = Need::ALL.into_iter().filter(applies).collect();
-    if needs.is_empty() || order.phase() != OrderPhase::Held {
+    let needs = outside_needs(&record, order);
+    if needs.is_empty() {
         return Ok(());
     }
     check_order(context, &record, order.buyer, &places_of(order), &needs).await
+}
+
+/// Runs `start`, which begins the payment of an order that has passed [`check_payment`]. If the order depends on other
+/// tickets of its buyer, the check is repeated under their lock. Other payments do not wait for the system group.
+pub(crate) async fn while_met<T>(
+    context: &Context,
+    order: &Order,
+    start: impl Future<Output = Result<T, Problem>>,
+) -> Result<T, Problem> {
+    if outside_needs(&*context.event(order.event)?, order).is_empty() {
+        return start.await;
+    }
+    let checked = async {
+        check_payment(context, order).await?;
+        start.await
+    };
+    Box::pin(locked(context, &[(order.buyer, order.event)], checked)).await
+}
+
+/// The requirements for the payment of a held order that its own tickets do not meet.
+fn outside_needs(record: &EventRecord, order: &Order) -> Vec<Need> {
+    let applies = |need: &Need| need.exists_at(record) && (*need == Need::Adult || !order.is_by_office());
+    let mut needs: Vec<Need> = Need::ALL.into_iter().filter(applies).collect();
+    needs.retain(|need| {
+        let places = places_of(order);
+        order.phase() == OrderPhase::Held && places.iter().any(|it| need.is_unmet(record, *it, &places))
+    });
+    needs
 }
 
 /// Refuses a return, seat change or exchange that would leave `holder` with more tickets that lack a required ticket,

@@ -12,6 +12,7 @@ pub mod credit_balances;
 pub mod every;
 pub mod find;
 pub mod held_tickets;
+pub mod holder_lock;
 pub mod origin;
 pub mod overdrawn;
 pub mod own_sale;
