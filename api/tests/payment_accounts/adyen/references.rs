@@ -71,3 +71,17 @@ async fn a_refund_in_the_customer_area_counts_for_its_payment_with_any_reference
     assert_eq!(alarms(&sale.server).await, before + 1);
     assert_eq!(ann.refunds().await, [9_000, 0, 0]);
 }
+
+#[tokio::test]
+async fn a_refund_without_a_reference_finds_its_payment_in_the_archive() {
+    let sale = Sale::start().await;
+    let (ann, payment) = sale.buy(1, "visa").await;
+    sale.server.archive(&sale.event).await;
+    let refund = sale.account().refund_in_customer_area(&payment, 1_000);
+    refund.unwrap();
+    let mut events = sale.last_events(1);
+    events[0].merchant_reference.clear();
+    sale.send(&events).await;
+    sale.empty_inbox().await;
+    assert_eq!(ann.refunds().await, [1_000, 0, 0]);
+}

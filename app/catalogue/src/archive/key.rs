@@ -1,4 +1,4 @@
-//! Keys by which a node's index finds the archived events of an order, a ticket or a person.
+//! Keys by which a node's index finds the archived events of an order, a ticket, a payment or a person.
 
 use ledger::{BuyerId, EventId, Ledger, OrderId, TicketId};
 
@@ -37,6 +37,12 @@ impl ArchiveKey {
         Self::of(4, (number & 0xff_ffff).into())
     }
 
+    /// An online payment, by its reference. Files of releases before 0.7.0 lack these keys.
+    pub fn payment(reference: &str) -> Self {
+        let hash = reference.bytes().fold(0_u64, |hash, byte| mix(hash ^ u64::from(byte)));
+        Self::of(5, hash.into())
+    }
+
     /// The keys of everything in the slices of one event. Sorted, without repetitions.
     pub fn all_of(slices: &[Ledger]) -> Vec<Self> {
         let mut keys = Vec::new();
@@ -44,6 +50,7 @@ impl ArchiveKey {
             for order in slice.orders() {
                 let number = Self::order_number(order.id.0 as u32);
                 keys.extend([Self::order(order.id), number, Self::person(order.buyer)]);
+                keys.extend(slice.online_payment(order.id).map(|it| Self::payment(it)));
             }
             let tickets = slice.tickets();
             keys.extend(tickets.sorted().iter().map(|it| Self::ticket(it.id)));

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
 use base::{Context, blocking};
+use catalogue::archive::ArchiveKey;
 use futures::future::join_all;
 use ledger::{OrderId, ShardId, version};
 use payments::{Account, EventKind, Notice, ProviderEvent, Resolution};
@@ -132,7 +133,7 @@ async fn find_order(context: &Context, event: &ProviderEvent) -> Result<Option<O
     Ok(search(context, &event.payment).await?.found.or(Some(hinted)))
 }
 
-/// The result of searching all shards for the order of a payment. The archive is not searched.
+/// The result of searching all shards and the archive for the order of a payment.
 struct Search {
     found: Option<OrderId>,
     /// Whether the local replicas of all searched shards were up to date.
@@ -173,7 +174,26 @@ async fn search(context: &Context, payment: &str) -> Result<Search, Problem> {
         let found = blocking::run(move || ledger.order_of_payment(&payment)).await;
         search.found = found.ok_or_else(send_again)?;
     }
+    if search.found.is_none() && context.has_archive() {
+        search.found = search_archive(context, payment).await?;
+    }
     Ok(search)
+}
+
+/// It follows the search of the shards, so an event that is being archived is not missed.
+async fn search_archive(context: &Context, payment: &str) -> Result<Option<OrderId>, Problem> {
+    let keys = vec![ArchiveKey::payment(payment)];
+    let found = context.backend.find_archived(keys, CATCH_UP_DEADLINE).await;
+    for (_, event) in found.hits {
+        let archived = context.backend.archived_event(event).ok_or_else(send_again)?;
+        let in_archive = context.in_archive(&archived).await?;
+        for shard in in_archive.router()?.shards() {
+            if let Some(order) = in_archive.read(shard, |ledger, _| ledger.order_of_payment(payment))? {
+                return Ok(Some(order));
+            }
+        }
+    }
+    found.is_complete.then_some(None).ok_or_else(send_again)
 }
 
 fn search_unfinished(context: &Context, shards: &[ShardId], payment: &str) -> Search {
