@@ -164,7 +164,7 @@ pub enum Args {
         time: Option<jiff::Timestamp>,
         /// The newest list of people whose data was erased, from `usher backup erased`: they are erased in the restored
         /// state as well. `none` if no one was erased since the backup. Required if the backup contains personal data,
-        /// except for scheduled backups, beside which the cluster saves the list.
+        /// unless scheduled backups have saved the list beside it. Saved lists apply in any case.
         #[arg(long, value_name = "FILE|none")]
         erased: Option<PathBuf>,
         #[command(flatten)]
@@ -508,10 +508,7 @@ pub(crate) async fn restore(
 
     let local = transfer.fetch(from).await?;
     let (manifest, _) = Manifest::read(&local.dir)?;
-    let erased = match erased {
-        Some(erased) => Some(erased),
-        None => repository::saved_erasures(from, &manifest, transfer, configs[0].cluster_id).await?,
-    };
+    let erased = repository::erasures(from, &manifest, transfer, configs[0].cluster_id, erased).await?;
     let grants = repository::saved_grants(from, &manifest, transfer, configs[0].cluster_id).await?;
     let result = restore::restore(&local.dir, configs, at, erased.as_ref(), &grants).await?;
     for restored in &result.groups {

@@ -172,32 +172,43 @@ async fn a_point_in_time_is_restored_without_people_who_were_erased_later() {
         old.await_nothing_outstanding().await;
         seats
     };
-    let (ann, bob) = (
+    let (ann, bob, cy) = (
         sign_in(&old, "ann@example.org").await,
         sign_in(&old, "bob@example.org").await,
+        sign_in(&old, "cy@example.org").await,
     );
     run_at(&config, Timestamp::now().as_second()).await;
     let before = sell(1).await;
+    let (location, transfer) = scheduled::open(&config.backup).expect("valid settings");
+    let taken = transfer
+        .create(&location.join("manual"), &old.admin_names(), None)
+        .await;
+    taken.expect("a manual backup");
+    let manual = store.join("manual");
     let time = Timestamp::now().to_string();
     let after = sell(2).await;
-    let headers = bearer(ann["token"].as_str().expect("a token"));
-    let erase = Request {
-        method: "DELETE",
-        ..Request::get("/api/v1/me").with_headers(&headers)
-    };
-    assert_eq!(call(config.http, &erase).await.0, 204);
+    for (session, path) in [(&ann, "/api/v1/me"), (&cy, "/api/v1/me/session")] {
+        let headers = bearer(session["token"].as_str().expect("a token"));
+        let delete = Request {
+            method: "DELETE",
+            ..Request::get(path).with_headers(&headers)
+        };
+        assert_eq!(call(config.http, &delete).await.0, 204);
+    }
     run_at(&config, next_second().await).await;
     old.stop().await;
 
-    for (name, flags, seats) in [
-        ("earlier", &["--time", &time][..], before),
-        ("newest", &[], before + after),
+    for (name, from, flags, seats) in [
+        ("earlier", &store, &["--time", &time][..], before),
+        ("newest", &store, &[], before + after),
+        ("manual", &manual, &[], before),
+        ("manual-with-list", &manual, &["--erased", "none"][..], before),
     ] {
         let mut new = successor_configs(&root.path().join(name), 1, &config, provider.address);
         new[0].backup = config.backup.clone();
         let file = root.path().join("node.toml");
         fs::write(&file, toml::to_string(&new[0]).expect("plain data")).expect("written");
-        let restore = ["backup", "restore", "--from", text(&store), "--config", text(&file)];
+        let restore = ["backup", "restore", "--from", text(from), "--config", text(&file)];
         for (time, why) in [
             ("2001-01-01T00:00:00Z", "did not exist yet"),
             ("2999-01-01T00:00:00Z", "the backup ends at"),
@@ -218,12 +229,12 @@ async fn a_point_in_time_is_restored_without_people_who_were_erased_later() {
         let list = store.join(format!("erased_{lineage}_{former}.json"));
         fs::write(&list, "[]").expect("written");
         refused(&restore, "you can move the file").await;
-        let (location, transfer) = scheduled::open(&config.backup).expect("valid settings");
         let check = || ops::backup::repository::check_erasures(&location, lineage, &transfer);
         assert!(check().await.is_err());
         fs::remove_file(list).expect("written above");
         check().await.expect("the others are readable");
-        succeed(&[&restore, flags].concat()).await;
+        let said = succeed(&[&restore, flags].concat()).await;
+        assert!(said.contains(", 1 erased people"), "{name}: {said}");
         let new = TestCluster::start(new).await;
         new.await_ready().await;
         assert_eq!(sold(&new).await, seats, "{name}");
@@ -233,6 +244,7 @@ async fn a_point_in_time_is_restored_without_people_who_were_erased_later() {
             call(new.configs[0].http, &request).await.0
         };
         assert_eq!((renew(&ann).await, renew(&bob).await), (401, 200));
+        assert_eq!(renew(&cy).await, 401, "{name}");
         new.stop().await;
     }
 }

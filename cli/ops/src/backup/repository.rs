@@ -208,25 +208,30 @@ async fn newest(
     Ok(root.join(chosen))
 }
 
-/// The people in the lists beside a scheduled backup, including those whom clusters that were restored from it have
-/// erased. `None` if its cluster has no list there, and for a manual backup, beside which a list could be out of date.
-pub async fn saved_erasures(
+/// The people to erase from a backup: those of `given` and of the lists beside it, including those whom clusters that
+/// were restored from it have erased. `None` if `given` is missing and its cluster has saved no list since.
+pub async fn erasures(
     backup: &Location,
     manifest: &Manifest,
     transfer: &Transfer,
     new_cluster: Uuid,
+    given: Option<ErasedPeople>,
 ) -> Result<Option<ErasedPeople>, BackupError> {
     let (root, name) = backup.split()?;
-    if ScheduledName::parse(&name).is_none() {
-        return Ok(None);
-    }
     let mut lists = list_files(&root, manifest.lineage, erased_file).await?;
     // All nodes of the new cluster must get the same state, even if some of them run already.
     lists.retain(|name| *name != erased_file(manifest.lineage, new_cluster));
-    if !lists.contains(&erased_file(manifest.lineage, manifest.cluster_id)) {
+    // Each scheduled backup renews the list.
+    let (folders, started_at) = (root.list().await?.folders, manifest.started_at()?);
+    let mut scheduled = folders.iter().filter_map(|folder| ScheduledName::parse(folder));
+    let is_renewed = ScheduledName::parse(&name).is_some()
+        || scheduled.any(|it| it.cluster == manifest.cluster_id && it.id.at >= started_at);
+    let is_current = is_renewed && lists.contains(&erased_file(manifest.lineage, manifest.cluster_id));
+    if !is_current && given.is_none() {
         return Ok(None);
     }
-    let lists = read_lists(&root, &lists, transfer, ErasedPeople::read).await?;
+    let mut lists = read_lists(&root, &lists, transfer, ErasedPeople::read).await?;
+    lists.extend(given);
     Ok(Some(ErasedPeople::union(lists)))
 }
 
@@ -236,17 +241,14 @@ pub async fn check_erasures(root: &Location, lineage: Uuid, transfer: &Transfer)
     read_lists(root, &lists, transfer, ErasedPeople::read).await.map(drop)
 }
 
-/// The lists of grants beside a scheduled backup, including those of clusters that were restored from it.
+/// The lists of grants beside a backup, including those of clusters that were restored from it.
 pub async fn saved_grants(
     backup: &Location,
     manifest: &Manifest,
     transfer: &Transfer,
     new_cluster: Uuid,
 ) -> Result<Vec<Grants>, BackupError> {
-    let (root, name) = backup.split()?;
-    if ScheduledName::parse(&name).is_none() {
-        return Ok(Vec::new());
-    }
+    let (root, _) = backup.split()?;
     let mut lists = list_files(&root, manifest.lineage, grants_file).await?;
     lists.retain(|name| *name != grants_file(manifest.lineage, new_cluster));
     read_lists(&root, &lists, transfer, Grants::read).await
