@@ -360,12 +360,89 @@ impl Grants {
 mod tests {
     use base::auth::rights::{is_admin, runs_doors, runs_shop};
     use bytes::Bytes;
+    use catalogue::EventRecord;
+    use ledger::{Money, ShardId, examples};
     use people::{Invitation, StaffRole};
     use raft_node::Stamp;
     use raft_node::backup::{LogEntry, LogPosition};
 
     use super::*;
     use crate::backup::restore::{audit_entry, raise};
+
+    /// A raised state whose last entry is at 1 ms.
+    fn empty_state() -> ClusterState {
+        let mut state = ClusterState::empty(0);
+        let (at, stamp) = (
+            LogPosition { term: 1, index: 0 },
+            Stamp {
+                at_ms: 1,
+                draw: [0; 32],
+            },
+        );
+        let first = encode_command(&CatalogueCommand::FixShards { shards: 1 });
+        state
+            .apply(SYSTEM_GROUP, &LogEntry::with_command(at, stamp, first))
+            .expect("the first entry");
+        let entry = audit_entry(uuid::Uuid::max(), "test", String::new());
+        raise(&mut state, &entry).expect("raised");
+        state
+    }
+
+    #[test]
+    fn an_unsubscription_from_settlements_is_repeated_even_if_the_state_lacks_the_recipient() {
+        let section = examples::section(ShardId(1), examples::seated(2, 3), Money(100));
+        let create = CatalogueCommand::CreateEvent(Box::new(EventRecord {
+            plan: examples::event(EventId(7), vec![section]),
+            name: "Show".to_owned(),
+            venue: "Hall".to_owned(),
+            section_names: vec!["Stalls".to_owned()],
+            organizer: 1,
+            created_at: Timestamp(0),
+            details: Default::default(),
+            request_hash: None,
+        }));
+        let scope = SettlementScope {
+            event: EventId(7),
+            is_tour: false,
+        };
+        let recipient = |person| Recipient {
+            person: BuyerId(person),
+            mailbox: BuyerId(person),
+            contact: Bytes::from_static(b"contact"),
+            mailed_until: Timestamp(0),
+        };
+        let add = CatalogueCommand::SetSettlementRecipients {
+            scope,
+            replaces: Vec::new(),
+            recipients: vec![recipient(1), recipient(2)],
+        };
+        let unsubscribe = |person| CatalogueCommand::RecordSettlementMailed {
+            scope,
+            person: BuyerId(person),
+            morning: UNSUBSCRIBED,
+            is_last: true,
+        };
+        let (mut restored, mut lost) = (empty_state(), empty_state());
+        for command in [create, add] {
+            restored.append(encode_command(&command)).expect("applied");
+            lost.append(encode_command(&command)).expect("applied");
+        }
+        for person in [2, 3] {
+            lost.append(encode_command(&unsubscribe(person))).expect("applied");
+        }
+        let later = Grants {
+            at_ms: 2,
+            ..Grants::of(&lost)
+        };
+        Grants::apply_later(&[later], &mut restored).expect("applied");
+        restored.replicas.catalogue.read(|catalogue, _, _| {
+            assert_eq!(catalogue.settlement_recipients(scope), [recipient(1)]);
+            for person in [2, 3] {
+                let refused = catalogue.unsubscribed_recipient(scope, &[recipient(person)]);
+                assert_eq!(refused, Some(BuyerId(person)), "the house cannot add them again");
+            }
+        });
+    }
 
     #[test]
     fn a_founder_who_has_handed_over_a_house_does_not_get_it_back() {
@@ -394,20 +471,7 @@ mod tests {
             })
         };
         for commands in [vec![&appoint], vec![&appoint, &invite]] {
-            let mut state = ClusterState::empty(0);
-            let (at, stamp) = (
-                LogPosition { term: 1, index: 0 },
-                Stamp {
-                    at_ms: 1,
-                    draw: [0; 32],
-                },
-            );
-            let first = encode_command(&CatalogueCommand::FixShards { shards: 1 });
-            state
-                .apply(SYSTEM_GROUP, &LogEntry::with_command(at, stamp, first))
-                .expect("the first entry");
-            let entry = audit_entry(uuid::Uuid::max(), "test", String::new());
-            raise(&mut state, &entry).expect("raised");
+            let mut state = empty_state();
             for command in commands {
                 state.append(encode_people_command(None, command)).expect("applied");
             }
