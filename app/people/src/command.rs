@@ -73,6 +73,8 @@ const EXPIRY_PAUSE_VERSION: u16 = 8;
 pub const PENDING_CONSENTS_VERSION: u16 = 8;
 /// The cluster version that introduced the compare-and-set of a standby list's rules.
 pub const STANDBY_COMPARED_VERSION: u16 = 8;
+/// The cluster version from which on only a person who gains the role organizer is unlocked, not one who keeps it.
+pub(crate) const UNLOCK_ON_GAIN_VERSION: u16 = 8;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PeopleCommand {

@@ -79,7 +79,7 @@ pub struct Member {
     pub invitations: u8,
     /// The member stays only because the house has no other admin: they were erased together with the passkeys that
     /// protected it, or removed after a restored backup. The membership grants nothing until an operator gives the
-    /// person the role organizer.
+    /// person the role organizer anew.
     pub is_locked: bool,
 }
 

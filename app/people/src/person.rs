@@ -5,7 +5,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use ledger::{BuyerId, Timestamp};
 
-use crate::command::ERASURE_FINAL_VERSION;
+use crate::command::{ERASURE_FINAL_VERSION, UNLOCK_ON_GAIN_VERSION};
 use crate::limits::{PROFILE_BYTES_MAX, changed_profile_bytes_max};
 use crate::{AccountKind, Passkey, People, PeopleAcceptance, PeopleOutcome, PeopleRejection};
 
@@ -133,8 +133,9 @@ impl People {
         Ok(PeopleAcceptance::PersonSaved)
     }
 
-    pub(crate) fn set_roles(&mut self, person: BuyerId, roles: Roles, profile: &Bytes) -> PeopleOutcome {
+    pub(crate) fn set_roles(&mut self, version: u16, person: BuyerId, roles: Roles, profile: &Bytes) -> PeopleOutcome {
         let record = self.remember(person, profile[..].into())?;
+        let was_organizer = record.roles.contains(StaffRole::Organizer);
         record.roles = roles;
         let loses_passkeys = roles == Roles::default();
         if loses_passkeys {
@@ -145,7 +146,7 @@ impl People {
             _ => AccountKind::SignedIn,
         };
         self.record_activity(person, kind);
-        if roles.contains(StaffRole::Organizer) {
+        if roles.contains(StaffRole::Organizer) && (!was_organizer || version < UNLOCK_ON_GAIN_VERSION) {
             self.unlock_member(person);
         }
         self.end_sessions_of(person, |session| {

@@ -158,7 +158,7 @@ impl People {
             PeopleCommand::AddPerson { person, profile } => self.add_person(version, *person, profile),
             PeopleCommand::SetCustomer { person, order, profile } => self.set_customer((*person, *order), profile),
             PeopleCommand::EraseCustomer { person, order } => self.erase_customer(version, *person, *order),
-            PeopleCommand::SetRoles { person, roles, profile } => self.set_roles(*person, *roles, profile),
+            PeopleCommand::SetRoles { person, roles, profile } => self.set_roles(version, *person, *roles, profile),
             PeopleCommand::AddPasskey {
                 person,
                 passkey,

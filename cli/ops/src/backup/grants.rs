@@ -221,7 +221,6 @@ impl Grants {
             }
             kept_admins.extend(state.replicas.people.read(|people, _, _| list.former_founders(people)));
         }
-        // Last, because a change of staff roles unlocks.
         for &(house, person) in &kept_admins {
             state.replicas.lock_admin(house, person);
         }
@@ -447,11 +446,13 @@ mod tests {
     #[test]
     fn a_founder_who_has_handed_over_a_house_does_not_get_it_back() {
         let (house, founder) = (HouseId(1), BuyerId(1));
-        let appoint = PeopleCommand::SetRoles {
+        let set_roles = |roles| PeopleCommand::SetRoles {
             person: founder,
-            roles: Roles::default().with(StaffRole::Organizer),
+            roles,
             profile: Bytes::from_static(b"profile"),
         };
+        let organizer = Roles::default().with(StaffRole::Organizer);
+        let appoint = set_roles(organizer.with(StaffRole::Operator));
         let invite = PeopleCommand::Invite(Box::new(Invitation {
             house,
             founder,
@@ -491,6 +492,12 @@ mod tests {
             assert_eq!(locked, BTreeSet::from([(house, founder)]));
             assert!(!has_access(&state));
             assert_eq!(state.replicas.people.read(|it, _, _| it.check_invariants()), Ok(()));
+            for roles in [organizer, organizer.with(StaffRole::Gate), Roles::default()] {
+                state
+                    .append(encode_people_command(None, &set_roles(roles)))
+                    .expect("applied");
+                assert!(!has_access(&state), "{roles:?}");
+            }
             state.append(encode_people_command(None, &appoint)).expect("applied");
             assert!(has_access(&state), "an operator can unlock the house");
         }
