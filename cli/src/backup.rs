@@ -8,12 +8,10 @@ pub(crate) mod resources;
 pub(crate) mod schedule;
 pub(crate) mod worker;
 
-use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use ledger::BuyerId;
 use ops::admin_client::AdminClient;
 use ops::backup::chain::{Backup, Chain};
 use ops::backup::create::{Created, key_file_of};
@@ -23,7 +21,6 @@ use ops::backup::repository::{self, Listed, Selection};
 use ops::backup::sign_in_link::sign_in_link;
 use ops::backup::transfer::Transfer;
 use ops::backup::{ErasedPeople, RestorePoint, restore};
-use people::HouseId;
 use people::address::Address;
 use server::admin::{ReconcileOptions, ReconciliationSkipView};
 use server::backup_violations::Violation;
@@ -528,7 +525,6 @@ pub(crate) async fn restore(
         ));
     }
     print_line(&result.access.to_string());
-    print_kept_admins(&result.kept_admins);
     for config in configs {
         print_line(&format!(
             "node {} of cluster {}: {}",
@@ -565,17 +561,6 @@ fn print_sign_in_link(email: &str, config: Option<&Path>) -> Result<(), CliError
     }
     print_line(&sign_in_link(&config, &address.to_string())?);
     Ok(())
-}
-
-pub(crate) fn print_kept_admins(admins: &BTreeSet<(HouseId, BuyerId)>) {
-    for (house, person) in admins {
-        print_line(&format!(
-            "WARNING: person {} was removed or demoted later, and is locked out of house {}, which now has no admin. \
-             An operator can invite one (docs/operators/restore-reference.md#access)",
-            catalogue::text::id(person.0),
-            catalogue::text::id(house.0)
-        ));
-    }
 }
 
 async fn write_erased(to: &Path, admin: &str) -> Result<(), CliError> {

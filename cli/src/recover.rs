@@ -89,7 +89,6 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     let new = recovery
         .execute(ops::entropy::random_uuid(), &withdrawals, save)
         .await?;
-    crate::backup::print_kept_admins(&new.kept_admins);
     let new_file = new_file.display();
     let still_run = if running.is_empty() {
         String::new()

@@ -1,7 +1,6 @@
 //! The list of everyone who has access to a restored state. Removals that no scheduled backup has recorded are lost,
 //! and only the operator can know them.
 
-use std::collections::BTreeSet;
 use std::fmt;
 
 use base::identity::{Role, key};
@@ -19,6 +18,8 @@ pub struct Access {
     pub staff: Vec<String>,
     /// Members of houses.
     pub members: Vec<String>,
+    /// The admins who are locked out of their house, and so have no access to it.
+    pub locked: Vec<String>,
     pub keys: Vec<String>,
     pub scanners: Vec<String>,
     pub webhooks: Vec<String>,
@@ -57,16 +58,14 @@ impl Access {
     }
 
     fn add_members(&mut self, people: &People, catalogue: &Catalogue, secrets: &PeopleSecrets) {
-        let of_people = people
-            .persons()
-            .flat_map(|(id, _)| people.houses_of(id))
-            .map(|(house, _)| house);
-        let of_events = catalogue.events().map(|event| HouseId(event.organizer));
-        let archived = catalogue.archive().events().map(|event| HouseId(event.organizer));
-        for house in of_people.chain(of_events).chain(archived).collect::<BTreeSet<_>>() {
-            for (id, role, member) in people.members(house) {
-                let name = name_of(id, secrets.open(Purpose::Member, &member.contact));
-                let (role, house) = (role_label(role), house_name(catalogue, house));
+        for (house, id, role, member) in people.all_members() {
+            // A founder who was alone in their house has no contact.
+            let profile = || secrets.open(Purpose::Profile, &people.person(id)?.profile);
+            let name = name_of(id, secrets.open(Purpose::Member, &member.contact).or_else(profile));
+            let (role, house) = (role_label(role), house_name(catalogue, house));
+            if member.is_locked {
+                self.locked.push(format!("{name} is locked out of {house}"));
+            } else {
                 self.members.push(format!("{name}: {role}, in {house}"));
             }
         }
@@ -136,6 +135,13 @@ fn house_name(catalogue: &Catalogue, house: HouseId) -> String {
 
 impl fmt::Display for Access {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for line in &self.locked {
+            writeln!(
+                f,
+                "WARNING: {line}, as an admin who was removed, demoted or erased. If the house has no other admin, an \
+                 operator can invite one (docs/operators/restore-reference.md#access)"
+            )?;
+        }
         let kinds = [
             ("staff", &self.staff),
             ("member", &self.members),

@@ -170,12 +170,9 @@ impl Grants {
         std::fs::write(path, text).map_err(BackupError::file(path))
     }
 
-    /// Withdraws what the lists lack that are later than `state`. It grants nothing. Returns the members who were
-    /// removed or demoted, and are locked instead, because their house has no other admin.
-    pub(super) fn apply_later(
-        lists: &[Self],
-        state: &mut ClusterState,
-    ) -> Result<BTreeSet<(HouseId, BuyerId)>, BackupError> {
+    /// Withdraws what the lists lack that are later than `state`. It grants nothing. A member who was removed or
+    /// demoted is locked instead if their house has no other admin.
+    pub(super) fn apply_later(lists: &[Self], state: &mut ClusterState) -> Result<(), BackupError> {
         let mut kept_admins = BTreeSet::new();
         let at_ms = state.group(SYSTEM_GROUP).stamped_ms();
         let mut later = Vec::from_iter(lists.iter().filter(|list| list.at_ms > at_ms));
@@ -221,10 +218,10 @@ impl Grants {
             }
             kept_admins.extend(state.replicas.people.read(|people, _, _| list.former_founders(people)));
         }
-        for &(house, person) in &kept_admins {
+        for (house, person) in kept_admins {
             state.replicas.lock_admin(house, person);
         }
-        Ok(kept_admins)
+        Ok(())
     }
 
     /// The founders who are alone in a house, and so have no record, but are not among its admins in this list.
@@ -361,11 +358,13 @@ mod tests {
     use bytes::Bytes;
     use catalogue::EventRecord;
     use ledger::{Money, ShardId, examples};
+    use people::secrets::{PeopleSecrets, Purpose};
     use people::{Invitation, StaffRole};
     use raft_node::Stamp;
     use raft_node::backup::{LogEntry, LogPosition};
 
     use super::*;
+    use crate::backup::Access;
     use crate::backup::restore::{audit_entry, raise};
 
     /// A raised state whose last entry is at 1 ms.
@@ -446,10 +445,12 @@ mod tests {
     #[test]
     fn a_founder_who_has_handed_over_a_house_does_not_get_it_back() {
         let (house, founder) = (HouseId(1), BuyerId(1));
+        let secrets = PeopleSecrets::new(|_| [1; 32]);
+        let profile = secrets.seal(Purpose::Profile, [0; 12], br#"{"email": "olga@example.org"}"#);
         let set_roles = |roles| PeopleCommand::SetRoles {
             person: founder,
             roles,
-            profile: Bytes::from_static(b"profile"),
+            profile: profile.clone(),
         };
         let organizer = Roles::default().with(StaffRole::Organizer);
         let appoint = set_roles(organizer.with(StaffRole::Operator));
@@ -488,8 +489,14 @@ mod tests {
                 members: vec![successor],
                 ..Grants::of(&state)
             };
-            let locked = Grants::apply_later(&[later], &mut state).expect("applied");
-            assert_eq!(locked, BTreeSet::from([(house, founder)]));
+            Grants::apply_later(&[later], &mut state).expect("applied");
+            let access = Access::of(&state, &secrets);
+            assert_eq!(access.locked.len(), 1, "{access}");
+            assert!(
+                access.locked[0].starts_with("\"olga@example.org\" is locked out of house "),
+                "{access}"
+            );
+            assert!(access.members.is_empty(), "{access}");
             assert!(!has_access(&state));
             assert_eq!(state.replicas.people.read(|it, _, _| it.check_invariants()), Ok(()));
             for roles in [organizer, organizer.with(StaffRole::Gate), Roles::default()] {

@@ -18,8 +18,8 @@ use catalogue::restores::{HOLD_RETURNS_ACTION, RESTORE_ACTION};
 use catalogue::{Actor, AuditEntry, CatalogueCommand, Restore, version};
 use cluster::SYSTEM_GROUP;
 use cluster::members::{GroupPlacement, NodeRecord};
-use ledger::{BuyerId, Command, Ledger};
-use people::{HouseId, People};
+use ledger::{Command, Ledger};
+use people::People;
 use raft_node::Stamp;
 use raft_node::backup::{LogEntry, LogPosition, RestoredGroup, write_restored_directory};
 use raft_node::platform::Platform;
@@ -47,8 +47,6 @@ pub struct Restored {
     /// The shards that stay without a majority until they are repaired.
     pub lagging_shards: BTreeSet<u32>,
     pub access: Access,
-    /// The admins who were removed or demoted later, and are locked because their house has no other admin.
-    pub kept_admins: BTreeSet<(HouseId, BuyerId)>,
     /// The email address of a person who can resume the shop.
     pub admin: Option<String>,
 }
@@ -126,7 +124,7 @@ pub async fn restore(
     let files = chain.files();
     // Before the other sessions of staff are forgotten, so that the tokens of these people end at once.
     raise(&mut state, &entry)?;
-    let kept_admins = Grants::apply_later(grants, &mut state)?;
+    Grants::apply_later(grants, &mut state)?;
     set_origin_cluster(&mut state, &files, manifest.lineage, &entry)?;
     let secrets = people_secrets(&configs[0])?;
     if let Some(erased) = erased {
@@ -152,7 +150,6 @@ pub async fn restore(
         origin,
         lagging_shards,
         access,
-        kept_admins,
         admin,
     })
 }

@@ -1,9 +1,5 @@
 //! Erasures and withdrawals of access that a recovery repeats, because the surviving log may lack them.
 
-use std::collections::BTreeSet;
-
-use ledger::BuyerId;
-use people::HouseId;
 use people::secrets::PeopleSecrets;
 use server::config::Config;
 
@@ -35,14 +31,8 @@ impl Withdrawals {
         })
     }
 
-    /// Returns the members who were removed or demoted, and are locked because their house has no other admin.
-    pub(crate) fn apply(
-        &self,
-        state: &mut ClusterState,
-        secrets: &PeopleSecrets,
-    ) -> Result<BTreeSet<(HouseId, BuyerId)>, BackupError> {
-        let kept_admins = Grants::apply_later(&self.grants, state)?;
-        self.erased.iter().try_for_each(|list| list.apply(state, secrets))?;
-        Ok(kept_admins)
+    pub(crate) fn apply(&self, state: &mut ClusterState, secrets: &PeopleSecrets) -> Result<(), BackupError> {
+        Grants::apply_later(&self.grants, state)?;
+        self.erased.iter().try_for_each(|list| list.apply(state, secrets))
     }
 }

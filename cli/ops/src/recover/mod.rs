@@ -22,8 +22,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use cluster::SYSTEM_GROUP;
-use ledger::BuyerId;
-use people::HouseId;
 pub use raft_node::backup::SurvivingGroup;
 use raft_node::backup::{LogPosition, OfflineReplicaError, SurvivingData};
 use raft_node::platform::Platform;
@@ -312,8 +310,6 @@ pub struct NewCluster {
     /// Where the old cluster's files were moved to.
     pub old_data_dir: PathBuf,
     pub access: Access,
-    /// The members who were removed or demoted in the lost entries, and are locked as their house has no other admin.
-    pub kept_admins: BTreeSet<(HouseId, BuyerId)>,
     /// The email address of a person who can resume the shop.
     pub admin: Option<String>,
 }
@@ -365,7 +361,7 @@ impl Recovery {
         // Before the other sessions of staff are forgotten, so that the tokens of these people end at once.
         restore::raise(&mut self.state, &entry)?;
         let secrets = people_secrets(&new)?;
-        let kept_admins = withdrawals.apply(&mut self.state, &secrets)?;
+        withdrawals.apply(&mut self.state, &secrets)?;
         restore::set_origin_cluster(&mut self.state, &self.files, old.origin_cluster_id(), &entry)?;
         let access = Access::of(&self.state, &secrets);
         let admin = first_admin(&self.state, &secrets);
@@ -391,7 +387,6 @@ impl Recovery {
             config: new,
             old_data_dir,
             access,
-            kept_admins,
             admin,
         })
     }
