@@ -273,6 +273,13 @@ async fn a_key_for_one_event_is_refused_at_others_and_keys_of_one_name_share_the
         .await
         .refused(403, "FORBIDDEN");
     server.send(create(&for_other.text())).await.refused(403, "FORBIDDEN");
+    // Nor does the founder's name give such a key the whole house.
+    let change = |record: &mut KeyRecord| (record.name, record.event) = ("box office".to_owned(), bound);
+    let namesake = key(&server, KeyRole::Organizer, 20, change).await;
+    for (key, status) in [(&second, 200), (&namesake, 403)] {
+        let answer = server.get("/api/v1/organizer/test-orders", &key.text()).await;
+        assert_eq!(answer.status, status);
+    }
 
     // A gate key for one event reads the tickets of that event only.
     let ann = server.token("ann", "buyer").await;

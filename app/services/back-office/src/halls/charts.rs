@@ -85,13 +85,13 @@ fn visible_charts(context: &Context, caller: &Caller, only_own: bool) -> Vec<Cha
         // Releases before 0.3 did not store owners.
         let is_common = owners.is_empty() && !only_own;
         let is_archived = read_catalogue(&*context.backend, |catalogue| {
-            let is_own = |house| caller.event.is_none() && rights.may_in(Task::Figures, HouseId(house));
+            let is_own = |house| rights.may_in(Task::Figures, HouseId(house));
             catalogue
                 .archive()
                 .users_of(*id)
                 .any(|house| !only_own || is_own(house))
         });
-        used.contains(id) || is_archived || is_common || is_member && caller.event.is_none()
+        used.contains(id) || is_archived || is_common || is_member
     };
     let (files, in_state): (Vec<_>, Vec<_>) = read_catalogue(&*context.backend, |catalogue| {
         let files = catalogue.documents().files();

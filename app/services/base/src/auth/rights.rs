@@ -133,9 +133,9 @@ impl Rights {
         self.limits.contains_key(&house)
     }
 
-    /// Whether the caller may do this for the house as a whole.
+    /// Whether the caller may do this for the house as a whole. A key for one event never may.
     pub fn may_in(&self, task: Task, house: HouseId) -> bool {
-        self.role_includes(task, house) && !self.is_limited(house)
+        self.caller.event.is_none() && self.role_includes(task, house) && !self.is_limited(house)
     }
 
     /// Whether the caller's role has this task, at whichever events it applies.
@@ -288,8 +288,7 @@ impl Context {
     pub fn is_shop_admin(&self, caller: &Caller) -> bool {
         let rights = self.rights(caller);
         let is_admin = |house| rights.may_in(Task::House, house);
-        let is_person = caller.key.is_none() && caller.event.is_none();
-        (is_person || caller.role == Role::Operator)
+        (caller.key.is_none() || caller.role == Role::Operator)
             && rights.may_somewhere(Task::House)
             && read_catalogue(&*self.backend, |it| covers_shop(it, is_admin))
     }
