@@ -208,9 +208,11 @@ impl Comparison {
     }
 }
 
-fn update(record: &EventRecord, changes: Vec<(SectionNo, Bytes)>) -> Update {
+fn update(record: &EventRecord, mut changes: Vec<(SectionNo, Bytes)>) -> Update {
+    // An area can be hidden after a stream has named it.
+    changes.retain(|(section, _)| is_public(record, *section));
     Update::Changes {
-        all: join(&changes, |it| is_public(record, it)),
+        all: join(&changes, |_| true),
         by_section: changes.into(),
     }
 }

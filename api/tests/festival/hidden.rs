@@ -1,6 +1,8 @@
 //! Goal: hidden areas, outdated translations and amounts reach only the house, or only some of its members.
 
+use axum::body::Body;
 use serde_json::{Value, json};
+use test_server::server::request;
 
 use super::Festival;
 use crate::houses::{name, organizer};
@@ -42,6 +44,15 @@ async fn the_public_reads_neither_hidden_areas_nor_replaced_texts() {
         let answer = server.get(&festival.path(tail), token).await.expect(200).to_string();
         let found = Vec::from_iter(words.into_iter().filter(|it| answer.contains(it)));
         assert_eq!(found, words[..shown], "{tail}");
+    }
+    for (query, accept) in [
+        ("section=Guests", "application/json"),
+        ("section=Crew", "text/event-stream"),
+        ("sections=%5B%22Guests%22%5D", "text/event-stream"),
+    ] {
+        let named = request("GET", &festival.path(&format!("/seats?{query}")), "").header("accept", accept);
+        let answer = server.stream(named.body(Body::empty()).expect("a request")).await;
+        assert_eq!(answer.status(), 422, "{query}");
     }
     let guessed = server.get(&festival.path("?code=GUESS"), "").await;
     assert_eq!(guessed.error(), "VOUCHER_UNKNOWN");

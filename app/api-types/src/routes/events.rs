@@ -30,8 +30,7 @@ rows! { events_rows:
     /// section's. After `event: reload` get the map again.
     ///
     /// `resold` of a section lists the positions in `states` of seats that are listed for resale, and `resold_places`
-    /// counts those of a standing section. Both are absent if there are none. An area that is not public is shown only
-    /// if `section` names it.
+    /// counts those of a standing section. Both are absent if there are none. Areas that are not public are left out.
     seats(id): GET "/api/v1/events/{id}/seats" query events::SeatQuery -> 200 Bytes {
         access: Public, load: Browse, scope: Event, domain: Event, key: Unbound, body: SMALL,
         sale: sale::seats::seats,

@@ -57,11 +57,17 @@ impl KnownStates {
     }
 }
 
+/// The section of this name. A hidden area is as unknown as one that does not exist.
+fn public_section(record: &EventRecord, name: &str) -> Option<SectionNo> {
+    record.section_no(name).filter(|it| is_public(record, *it))
+}
+
 /// Looks up the section to which a request limits the seat map; `None` if the request names none and wants all
 /// sections.
 pub fn find_section(record: &EventRecord, name: Option<&str>) -> Result<Option<SectionNo>, Problem> {
     let unknown = || Problem::new(Code::SECTION_UNKNOWN, "no such section").at("section");
-    name.map(|name| record.section_no(name).ok_or_else(unknown)).transpose()
+    name.map(|name| public_section(record, name).ok_or_else(unknown))
+        .transpose()
 }
 
 /// Looks up the sections to which a request limits a stream; `None` if it wants all sections.
@@ -80,7 +86,7 @@ pub fn find_sections(record: &EventRecord, query: &SeatQuery) -> Result<Option<B
         return Err(invalid());
     }
     let unknown = || Problem::new(Code::SECTION_UNKNOWN, "no such section").at("sections");
-    let sections = names.iter().map(|name| record.section_no(name));
+    let sections = names.iter().map(|name| public_section(record, name));
     let sections: Option<BTreeSet<SectionNo>> = sections.collect();
     sections.map(Some).ok_or_else(unknown)
 }
@@ -138,7 +144,7 @@ pub fn current_tag(
     Ok((tag.finish(), age_bound(age_ms)))
 }
 
-/// Whether the map of the whole event has this section.
+/// Whether maps and streams have this section.
 pub fn is_public(record: &EventRecord, section: SectionNo) -> bool {
     let area = record.plan.area(section);
     area.is_none_or(|it| it.audience == Audience::Public)

@@ -60,13 +60,13 @@ impl Moving {
         let mut map = SeatMap::default();
         for name in sections {
             let wanted = u64::from(choice.standing.get(&name).copied().unwrap_or(1));
-            if !self
-                .event
-                .sections
-                .iter()
-                .any(|it| it.name == name && it.remaining() >= wanted)
-            {
+            let mut known = self.event.sections.iter();
+            let Some(section) = known.find(|it| it.name == name && it.remaining() >= wanted) else {
                 return Ok(None);
+            };
+            // A standing section has no seats to look up, and a hidden one has no map.
+            if section.seats_per_row.is_none() {
+                continue;
             }
             let query = SeatQuery {
                 section: Some(name),

@@ -85,7 +85,7 @@ fn lists_everything(event: &EventView) -> bool {
 pub async fn seat_map(caller: &Caller, event: &EventView, opened: Option<&str>) -> Result<SeatMap, Refusal> {
     let mut query = SeatQuery::default();
     if !lists_everything(event) {
-        let mut sections = event.sections.iter();
+        let mut sections = event.sections.iter().filter(|section| section.seats_per_row.is_some());
         let Some(opened) = sections.find(|section| opened == Some(section.name.as_str())) else {
             return Ok(SeatMap::default());
         };
