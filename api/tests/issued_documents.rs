@@ -95,9 +95,9 @@ fn every_field_of_an_event_a_house_and_an_account_has_a_change() {
         }
     }
     let (event, house) = (event_change("", ""), house_change());
-    // With a hall plan, `prices` does what `sections` does without one. `all_dates`, `align_prices`, `expected_version`
-    // and `revision` are no values.
-    check::<api_types::events::ChangeRequest>(&event, &["prices", "all_dates", "align_prices", "expected_version"]);
+    // With a hall plan, `prices` does what `sections` does without one. The other exempt fields are no values.
+    let exempt = ["prices", "all_dates", "align_prices", "earlier", "expected_version"];
+    check::<api_types::events::ChangeRequest>(&event, &exempt);
     check::<api_types::events::About>(&event["about"], &[]);
     check::<api_types::receipts::Tax>(&other_tax(), &[]);
     check::<api_types::receipts::Seller>(&other_tax()["seller"], &[]);

@@ -275,6 +275,19 @@ pub struct AfterSaleRules {
     pub law: Option<Jurisdiction>,
 }
 
+impl Default for AfterSaleRules {
+    fn default() -> Self {
+        Self {
+            pass_on: true,
+            returns: None,
+            resale: None,
+            ends_at: None,
+            returns_end_at: None,
+            law: None,
+        }
+    }
+}
+
 impl AfterSaleRules {
     /// `None` if the organizer has stated none.
     pub fn of(details: &EventDetails) -> Option<Self> {
@@ -292,7 +305,7 @@ impl AfterSaleRules {
 }
 
 /// Refund terms for buyers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ReturnRules {
     /// The part of the price that the organizer keeps, in basis points: 1000 is 10 %.

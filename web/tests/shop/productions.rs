@@ -94,6 +94,33 @@ async fn dates_are_combined_changed_together_and_listed_once() {
 }
 
 #[tokio::test]
+async fn a_policy_for_all_dates_leaves_their_other_policies() {
+    let server = TestServer::start().await;
+    let date = async |day: u8, of: Option<&str>, rules: Value| {
+        let about = json!({"starts_at": format!("2040-07-0{day}T18:00:00Z"), "time_zone": "UTC", "after_sale": rules});
+        let change = |event: &mut Value| (event["about"], event["date_of"]) = (about, json!(of));
+        server.event(change).await
+    };
+    let first = date(1, None, Value::Null).await;
+    let personal = json!({"pass_on": false, "resale": {"kept": 1000}});
+    let second = date(2, Some(&first), personal).await;
+    let third = date(3, Some(&first), json!({"returns": {"kept": 500}})).await;
+    let mut olga = organizer(&server, "olga").await;
+    let details = olga.open(&format!("/organizer/events/{first}")).await;
+    let returns = [("allow_returns", "1"), ("as_credit", "1"), ALL];
+    olga.press(&details, "Save", &returns).await.has("Saved for all dates.");
+
+    let rules_of = async |id: &str| {
+        let event = server.get(&format!("/api/v1/events/{id}"), "").await.expect(200);
+        let rules = &event["about"]["after_sale"];
+        json!([rules["pass_on"], rules["resale"], rules["returns"]])
+    };
+    let credit = |kept: u16| json!({"kept": kept, "as_credit": true});
+    assert_eq!(rules_of(&second).await, json!([false, {"kept": 1000}, credit(0)]));
+    assert_eq!(rules_of(&third).await, json!([true, null, credit(500)]));
+}
+
+#[tokio::test]
 async fn the_nights_of_a_tour_take_over_price_tiers_and_keep_their_capacities() {
     let server = TestServer::start().await;
     let night = async |day: u8, fields: Value| {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use crate::after_sale::AfterSaleRules;
 use crate::events::{About, Amount, Area, CategoryPrice, Day, HeldBack};
 use crate::productions::DateChange;
 use crate::schema::{IntoParams, ToSchema};
@@ -82,6 +83,18 @@ pub struct ChangeRequest {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub align_prices: bool,
+    /// With `all_dates`: the event's values before this change. A repeated request has the same ones.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub earlier: Option<EarlierValues>,
+}
+
+/// The values against which a change for all dates is compared.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct EarlierValues {
+    /// Other dates take only those rules of `about.after_sale` that differ from these.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub after_sale: Option<AfterSaleRules>,
 }
 
 /// A change of one ticket type.

@@ -3,7 +3,7 @@
 //! Its handler also receives the forms that end, archive and restore an event.
 
 use api_types::client::calls;
-use api_types::events::{About, ChangeRequest, EventView, RefundsAnswer};
+use api_types::events::{About, ChangeRequest, EarlierValues, EventView, RefundsAnswer};
 use api_types::problem::{Code, FieldCause};
 use askama::Template;
 use ledger::Timestamp;
@@ -74,6 +74,7 @@ async fn change(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     if input.is("protect", "1") {
         require(o, &mut input, &["starts"]);
     }
+    let all_dates = is_all(form.get("dates"));
     if input.faults() == 0 {
         let about = About::deserialize(Value::Object(about)).map_err(|error| {
             tracing::error!(%error, "the form of an event does not fit the API");
@@ -85,7 +86,10 @@ async fn change(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
             venue: Some(input.text("venue").to_owned()).filter(|it| it != before.venue.trim()),
             slug: Some(slug).filter(|it| before.slug.as_ref() != Some(it)),
             about: Some(about),
-            all_dates: is_all(form.get("dates")),
+            all_dates,
+            earlier: all_dates.then(|| EarlierValues {
+                after_sale: Some(before.about.after_sale.clone().unwrap_or_default()),
+            }),
             ..ChangeRequest::default()
         };
         match caller.send(calls::event_change(id, &change)).await {

@@ -3,7 +3,7 @@
 use api_types::translations::{Translations, to_map};
 use std::sync::Arc;
 
-use api_types::after_sale::AfterSaleRules;
+use api_types::after_sale::{AfterSaleRules, ReturnRules};
 use api_types::events::{About, Area, CategoryPrice, ChangeAnswer, ChangeQuery, ChangeRequest};
 use api_types::problem::Problem;
 use base::Context;
@@ -99,7 +99,6 @@ fn shared_part(request: &ChangeRequest, origin: &EventRecord, date: &EventRecord
     if let Some(about) = &mut shared.about {
         drop_foreign_translations(about, shared.name.is_some(), origin, date);
     }
-    let own_rules = AfterSaleRules::of(&date.details);
     shared.about = shared.about.map(|about| About {
         starts_at: None,
         doors_at: None,
@@ -107,14 +106,55 @@ fn shared_part(request: &ChangeRequest, origin: &EventRecord, date: &EventRecord
         sale_ends_at: None,
         time_zone: None,
         doors: None,
-        after_sale: about.after_sale.map(|rules| AfterSaleRules {
-            ends_at: own_rules.as_ref().and_then(|it| it.ends_at.clone()),
-            returns_end_at: own_rules.and_then(|it| it.returns_end_at),
-            ..rules
-        }),
+        after_sale: shared_rules(request, date),
         ..about
     });
     shared
+}
+
+/// The after-sale rules for `date`. It keeps its deadlines, and each rule that the request leaves as in `earlier`.
+fn shared_rules(request: &ChangeRequest, date: &EventRecord) -> Option<AfterSaleRules> {
+    let about = request.about.as_ref()?;
+    let new = about.after_sale.as_ref()?;
+    let own = AfterSaleRules::of(&date.details).unwrap_or_default();
+    let Some(old) = request.earlier.as_ref().and_then(|it| it.after_sale.as_ref()) else {
+        return Some(AfterSaleRules {
+            ends_at: own.ends_at,
+            returns_end_at: own.returns_end_at,
+            ..new.clone()
+        });
+    };
+    let mut rules = AfterSaleRules {
+        pass_on: merge(old.pass_on, new.pass_on, own.pass_on),
+        returns: merge_terms(old.returns, new.returns, own.returns),
+        resale: merge_terms(old.resale, new.resale, own.resale),
+        law: merge(old.law, new.law, own.law),
+        ..own.clone()
+    };
+    // The protection against resale decides these rules, whatever they were at the edited date.
+    match about.resale_protection {
+        Some(true) => (rules.pass_on, rules.resale) = (false, rules.resale.or(new.resale)),
+        Some(false) if !date.details.has_resale_protection => rules.pass_on = own.pass_on,
+        _ => {}
+    }
+    Some(rules)
+}
+
+/// `new` if it was edited, and otherwise `own`.
+fn merge<T: PartialEq>(old: T, new: T, own: T) -> T {
+    if old == new { own } else { new }
+}
+
+/// As [`merge`], separately for the switch, the fee and the credit.
+fn merge_terms(old: Option<ReturnRules>, new: Option<ReturnRules>, own: Option<ReturnRules>) -> Option<ReturnRules> {
+    let (Some(new_terms), Some(own_terms)) = (new, own) else {
+        return if old.is_some() == new.is_some() { own } else { new };
+    };
+    let old_terms = old.unwrap_or_default();
+    Some(ReturnRules {
+        kept: merge(old_terms.kept, new_terms.kept, own_terms.kept),
+        as_credit: merge(old_terms.as_credit, new_terms.as_credit, own_terms.as_credit),
+    })
 }
 
 /// An area keeps the times that it has at `date`. A new time is as far from that date as it is from `origin`.
