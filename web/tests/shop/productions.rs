@@ -121,6 +121,46 @@ async fn a_policy_for_all_dates_leaves_their_other_policies() {
 }
 
 #[tokio::test]
+async fn a_time_for_all_dates_is_either_shared_or_refused() {
+    let server = TestServer::start().await;
+    let token = server.token("olga", "organizer").await;
+    let date = async |day: u8, of: Option<&str>, opens_at: &str| {
+        let mut event = test_server::server::example();
+        event["about"] = json!({"starts_at": format!("2040-07-0{day}T18:00:00Z"), "time_zone": "UTC"});
+        (event["opens_at"], event["date_of"]) = (json!(opens_at), json!(of));
+        let created = server.post("/api/v1/events", &token, event).await.expect(201);
+        created["event_id"].as_str().expect("an id").to_owned()
+    };
+    let first = date(1, None, "2040-01-01T10:00:00Z").await;
+    let second = date(2, Some(&first), "2040-01-01T10:00:00Z").await;
+    let third = date(3, Some(&first), "2040-03-01T10:00:00Z").await;
+    let (mut olga, own) = (organizer(&server, "olga").await, format!("/organizer/events/{first}"));
+    let prices = olga.open(&format!("{own}/correct")).await;
+    let review = olga
+        .press(&prices, "Review changes", &[("opens", "2040-01-08T10:00")])
+        .await;
+    let results = olga.press(&review, "Apply changes", &[ALL]).await;
+    let repeated = olga.press(&results, "Try again", &[]).await;
+    for page in [results, repeated] {
+        page.has("sale starts at another time.");
+        assert_eq!(page.html.matches("Not changed:").count(), 1);
+    }
+    for (id, day) in [(&second, "2040-01-08"), (&third, "2040-03-01")] {
+        let event = server.get(&format!("/api/v1/events/{id}"), "").await.expect(200);
+        assert!(
+            event["opens_at"].as_str().is_some_and(|at| at.starts_with(day)),
+            "{day}"
+        );
+    }
+
+    let details = olga.open(&own).await;
+    for edit in [("returns_end", "2040-06-01T10:00"), ("zone", "Europe/Berlin")] {
+        let refused = olga.press(&details, "Save", &[("allow_returns", "1"), edit, ALL]).await;
+        refused.has("This can be changed for one date only.");
+    }
+}
+
+#[tokio::test]
 async fn the_nights_of_a_tour_take_over_price_tiers_and_keep_their_capacities() {
     let server = TestServer::start().await;
     let night = async |day: u8, fields: Value| {

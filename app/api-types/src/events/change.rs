@@ -92,6 +92,10 @@ pub struct ChangeRequest {
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct EarlierValues {
+    /// Other dates whose sale opens at this time take the request's `opens_at`, and the rest are refused. RFC 3339.
+    #[schema(format = "date-time")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub opens_at: Option<String>,
     /// Other dates take only those rules of `about.after_sale` that differ from these.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub after_sale: Option<AfterSaleRules>,

@@ -70,7 +70,7 @@ rows! { events_rows:
     /// With `all_dates`:
     ///
     /// - Only the event in the path is compared with `expected_version`, and only it gets times, `days`, `time_zone`,
-    ///   `doors`, `held_back` and `blocked`.
+    ///   `doors`, `held_back` and `blocked`. `earlier` can share a new `opens_at`.
     /// - Areas and tiers keep the times that they have at each date. A new time keeps its distance from the date's
     ///   start.
     /// - An entry of `areas` replaces the whole area at each date, also its capacity.

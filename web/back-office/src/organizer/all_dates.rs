@@ -222,6 +222,7 @@ fn reason(language: Language, refusal: &ItemRefusal) -> &'static str {
         "about.questions" => p.other_areas,
         "categories" | "seats" => p.other_seats,
         "code" => p.other_code,
+        "opens_at" if refusal.code() == Some(Code::TRANSITION_ILLEGAL) => p.other_opening,
         "opens_at" => v.too_late,
         "about.changing_codes" => OrganizerTexts::of(language).codes_printed,
         "about.resale_protection" => OrganizerTexts::of(language).protect_impossible,

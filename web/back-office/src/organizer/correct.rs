@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::client::calls;
-use api_types::events::{Amount, ChangeRequest, EventView, SaleState, SeatMap, SectionCorrection};
+use api_types::events::{Amount, ChangeRequest, EarlierValues, EventView, SaleState, SeatMap, SectionCorrection};
 use api_types::office::BlockingRequest;
 use askama::Template;
 use catalogue::text;
@@ -187,6 +187,10 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     if is_confirmed && is_reviewed {
         // The dates are chosen on the review itself, so they are no part of its digest.
         difference.request.all_dates = is_all(form.get("dates"));
+        difference.request.earlier = difference.request.all_dates.then(|| EarlierValues {
+            opens_at: Some(current.event.opens_at.clone()),
+            after_sale: None,
+        });
         difference.request.expected_version = form.expected_version();
         return difference.apply(visitor, &id).await;
     }

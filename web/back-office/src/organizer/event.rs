@@ -22,6 +22,17 @@ use super::translations::OutdatedNotice;
 use super::{archive, sale};
 use crate::texts::{OrganizerTexts, ProductionTexts};
 
+/// The fields that a change for all dates cannot pass on.
+const OWN_TIMES: [&str; 7] = [
+    "starts",
+    "doors",
+    "ends",
+    "zone",
+    "sale_ends",
+    "returns_end",
+    "tickets_end",
+];
+
 #[derive(Template)]
 #[template(path = "organizer/event.html")]
 struct EventPage {
@@ -75,6 +86,14 @@ async fn change(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
         require(o, &mut input, &["starts"]);
     }
     let all_dates = is_all(form.get("dates"));
+    if all_dates {
+        let shown = shown_form(&before);
+        for field in OWN_TIMES {
+            if input.text(field) != shown.text(field) {
+                input.refuse(field, ProductionTexts::of(visitor.language).own_time);
+            }
+        }
+    }
     if input.faults() == 0 {
         let about = About::deserialize(Value::Object(about)).map_err(|error| {
             tracing::error!(%error, "the form of an event does not fit the API");
@@ -88,6 +107,7 @@ async fn change(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
             about: Some(about),
             all_dates,
             earlier: all_dates.then(|| EarlierValues {
+                opens_at: None,
                 after_sale: Some(before.about.after_sale.clone().unwrap_or_default()),
             }),
             ..ChangeRequest::default()

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use api_types::after_sale::{AfterSaleRules, ReturnRules};
 use api_types::events::{About, Area, CategoryPrice, ChangeAnswer, ChangeQuery, ChangeRequest};
-use api_types::problem::Problem;
+use api_types::problem::{Code, Problem};
 use base::Context;
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
@@ -41,13 +41,13 @@ pub async fn change(
     let first = change_one(context, caller, audit.clone(), event_id, query.clone(), request.clone());
     let answer = first.await?;
     let change = |date: Arc<EventRecord>| async move {
-        if request.align_prices {
-            // Its refusals describe the date, so the right is checked first.
+        if request.align_prices || request.earlier.is_some() {
+            // Their refusals describe the date, so the right is checked first.
             live.require(&caller, Task::Sale, &date)?;
         }
         let request = &aligned(live, request, origin, &date)?;
         check_amounts(request, origin, &date)?;
-        let (id, request) = (text::id(date.plan.event.0), shared_part(request, origin, &date));
+        let (id, request) = (text::id(date.plan.event.0), shared_part(request, origin, &date)?);
         change_one(live, caller, audit.clone(), &id, query.clone(), request).await
     };
     let dates = change_others(live, &caller, origin, change).await;
@@ -78,11 +78,11 @@ fn check_amounts(request: &ChangeRequest, origin: &EventRecord, date: &EventReco
 }
 
 /// The request for another date, which keeps its slug, times, days, doors and blocked seats.
-fn shared_part(request: &ChangeRequest, origin: &EventRecord, date: &EventRecord) -> ChangeRequest {
+fn shared_part(request: &ChangeRequest, origin: &EventRecord, date: &EventRecord) -> Result<ChangeRequest, Problem> {
     let mut shared = ChangeRequest {
         expected_version: None,
         slug: None,
-        opens_at: None,
+        opens_at: shared_opening(request, date)?,
         held_back: None,
         days: None,
         ..request.clone()
@@ -109,7 +109,23 @@ fn shared_part(request: &ChangeRequest, origin: &EventRecord, date: &EventRecord
         after_sale: shared_rules(request, date),
         ..about
     });
-    shared
+    Ok(shared)
+}
+
+/// The new opening of the sale, for a date that has shared the `earlier` one.
+fn shared_opening(request: &ChangeRequest, date: &EventRecord) -> Result<Option<String>, Problem> {
+    let earlier = request.earlier.as_ref().and_then(|it| it.opens_at.as_ref());
+    let (Some(old), Some(new)) = (earlier, &request.opens_at) else {
+        return Ok(None);
+    };
+    // At a repetition, the date has the new one already.
+    let is_own = |at: &str| text::parse_time(at) == Some(date.plan.rules.opens_at);
+    if is_own(old) || is_own(new) {
+        Ok(Some(new.clone()))
+    } else {
+        let detail = "the sale of this date opens at another time";
+        Err(Problem::new(Code::TRANSITION_ILLEGAL, detail).at("opens_at"))
+    }
 }
 
 /// The after-sale rules for `date`. It keeps its deadlines, and each rule that the request leaves as in `earlier`.
