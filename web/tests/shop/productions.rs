@@ -161,6 +161,21 @@ async fn a_time_for_all_dates_is_either_shared_or_refused() {
 }
 
 #[tokio::test]
+async fn questions_that_a_protected_date_refuses_are_not_blamed_on_its_tickets() {
+    let server = TestServer::start().await;
+    let first = date(&server, "Medea", 2_000, "Stalls").await;
+    let about = json!({"starts_at": "2040-07-01T18:00:00Z", "resale_protection": true});
+    let protected = |event: &mut Value| (event["about"], event["date_of"]) = (about, json!(first));
+    server.event(protected).await;
+    let mut olga = organizer(&server, "olga").await;
+    let questions = olga.open(&format!("/organizer/events/{first}/questions")).await;
+    let results = olga
+        .press(&questions, "Save", &[("text_0", "Any allergies?"), ALL])
+        .await;
+    results.has("Not changed: Open this date and make the change there to see why.");
+}
+
+#[tokio::test]
 async fn the_nights_of_a_tour_take_over_price_tiers_and_keep_their_capacities() {
     let server = TestServer::start().await;
     let night = async |day: u8, fields: Value| {

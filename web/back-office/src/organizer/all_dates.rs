@@ -219,7 +219,7 @@ fn reason(language: Language, refusal: &ItemRefusal) -> &'static str {
         "areas" if field.ends_with(".price") => p.tier_is_cheaper,
         "areas" if field.ends_with(".until") => p.tier_ends_early,
         "align_prices" => p.other_tiers,
-        "about.questions" => p.other_areas,
+        "about.questions" if field.ends_with(".areas") || field.ends_with(".ticket_types") => p.other_areas,
         "categories" | "seats" => p.other_seats,
         "code" => p.other_code,
         "opens_at" if refusal.code() == Some(Code::TRANSITION_ILLEGAL) => p.other_opening,
