@@ -235,10 +235,14 @@ impl TourSale {
         }
     }
 
-    /// A pause leaves each turn the time that it had, unless a cooldown ends it.
+    /// A pause leaves each turn the time that it had, unless a cooldown ends it. A turn can begin only if a night is
+    /// not paused.
     fn check_paused_turns(before: &Ledger, after: &Ledger) {
         let paused = after.all_phases().map(|it| it.event);
         for phase in paused.filter(|it| before.pause(*it).is_some()) {
+            let mut nights = before.other_nights(phase);
+            let can_sell = before.event(phase).unwrap().plan.rules.sale != Sale::Paused
+                && nights.any(|it| it.rules.sale != Sale::Paused && !it.rules.sale.is_over());
             for person in (1..MIX.first_office_buyer as u128).map(BuyerId) {
                 let left_ms = |of: &Ledger| {
                     let at = of.pause(phase).map_or(of.now(), |it| it.since);
@@ -246,7 +250,8 @@ impl TourSale {
                     session.map_or(0, |it| it.until.since_ms(at))
                 };
                 let is_ended = after.pause(phase).is_some() && left_ms(after) == 0;
-                assert!(is_ended || left_ms(after) == left_ms(before), "{person:?}");
+                let has_begun = can_sell && left_ms(before) == 0;
+                assert!(is_ended || has_begun || left_ms(after) == left_ms(before), "{person:?}");
             }
         }
     }

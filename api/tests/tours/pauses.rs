@@ -167,6 +167,34 @@ async fn a_turn_outlasts_every_kind_of_pause_and_then_ends() {
     assert_eq!(status["status"], "expired", "a pause renews no turn");
 }
 
+/// Turns ended while the only night with tickets was paused. Here the other night sells out during the pause.
+#[tokio::test]
+async fn a_turn_outlasts_the_pause_of_the_last_night_with_tickets() {
+    let section = |name| json!({"name": name, "rows": 1, "seats_per_row": 1, "price": 5000});
+    let mut tour = Tour::with(|night| night["sections"] = json!(["A", "B", "C"].map(section))).await;
+    let phase = tour.phase(json!({})).await;
+    let queue = format!("/api/v1/events/{phase}/queue");
+    let ann = tour.admitted(&phase, "ann", "").await;
+    let stop = json!({"admit_per_minute": 0});
+    tour.change_phase(1, stop).await.expect(200);
+    let ben = tour.server.sign_in("ben@example.org").await;
+    tour.join(&phase, &ben, "").await.expect(200);
+    tour.change_sale(1, "pause").await;
+    ann.buy(0, &["B-1-1", "C-1-1"]).await;
+    let is_selling = |it: &Value| it["state"] == "open" && it["available"] == 1;
+    tour.wait_for(&queue, "", is_selling).await;
+    ann.buy(0, &["A-1-1"]).await;
+    let pass = ann.pass.clone();
+    tour.wait_for(&queue, "", |it| it["state"] == "paused").await;
+
+    tour.advance_hours(1).await;
+    tour.change_sale(1, "resume").await;
+    tour.wait_for(&queue, "", |it| it["state"] == "open").await;
+    let ann = tour.server.sign_in("ann@example.org").await;
+    let want = json!({"queue_token": pass, "seat_ids": ["A-1-1"]});
+    tour.server.try_reserve(&tour.nights[1], &ann, want).await.expect(201);
+}
+
 #[tokio::test]
 async fn a_message_is_posted_replaced_and_removed_for_one_phase_or_all() {
     let tour = Tour::new().await;

@@ -148,13 +148,17 @@ impl Buyers {
     /// A session is tied to the waiting room entry whose pass started it, and a pass for any other entry is refused.
     /// `may_be_lost` lifts this restriction. Set it if a rollback may have lost the buyer's original entry, so that the
     /// buyer had to join again.
+    ///
+    /// A session does not end during a pause of this shard, which has begun at `paused_since`.
     pub(crate) fn check_pass(
         &self,
         key: BuyerKey,
         pass: Option<QueuePass>,
         may_be_lost: bool,
+        paused_since: Option<Timestamp>,
         now: Timestamp,
     ) -> Result<Session, Rejection> {
+        let session_now = paused_since.unwrap_or(now);
         let pass = pass.ok_or(Rejection::PassRequired)?;
         let new = Session {
             index: pass.index,
@@ -165,7 +169,7 @@ impl Buyers {
                 return Err(Rejection::PassSpent);
             }
             // A pass that was issued again must not prolong the session while others wait.
-            Some(session) if now < session.until || !pass.nobody_waits => {
+            Some(session) if session_now < session.until || !pass.nobody_waits => {
                 probes::reached(probes::Mark::PassUsedAgain);
                 let until = session.until;
                 Session { until, ..new }
@@ -176,7 +180,7 @@ impl Buyers {
             }
             None => new,
         };
-        if now >= session.until.min(pass.until) {
+        if session_now >= session.until || now >= pass.until {
             return Err(Rejection::PassExpired);
         }
         Ok(session)

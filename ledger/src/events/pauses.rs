@@ -3,6 +3,10 @@
 //! Every shard of an event measures the pause by its own log. The waiting room stops its
 //! [`TurnClock`](crate::queue::TurnClock), and home shards extend the sessions of their buyers when the pause ends.
 //!
+//! A phase is also paused while a night is paused and the others have nothing available. Only the waiting room's shard
+//! has the stock of all shards. The others judge by their own, so they can pause for longer. That prolongs no turn,
+//! because an order also needs the deadline of the waiting room's pass.
+//!
 //! Invariant: a turn gains the length of the pause and no more, and one that had ended before the pause stays ended.
 
 use super::{EventRules, NEVER, Sale};
@@ -38,6 +42,14 @@ impl Ledger {
             && on_sale.all(|it| it.sale == Sale::Paused)
     }
 
+    /// Whether a night of a phase is paused, and this shard knows of no available ticket at the others.
+    fn has_no_stock_beside_paused_night(&self, phase: EventId, now: Timestamp) -> bool {
+        let room = self.waiting_rooms.get(&phase);
+        self.nights_on_sale(phase, now).any(|it| it.sale == Sale::Paused)
+            && room.is_none_or(|it| !it.has_stock_outside(self.shard))
+            && self.phase_stock(phase, now).is_some_and(|it| it.available == 0)
+    }
+
     /// Begins or ends the pauses of an event and of its tour's phases, after a change of its rules or of the clock.
     pub(crate) fn follow_pauses(&mut self, event: EventId, now: Timestamp) {
         if self.version < version::PAUSES_STOP_TURNS {
@@ -70,8 +82,9 @@ impl Ledger {
             return;
         };
         let is_running_phase = rules.phase().is_some() && !rules.has_phase_ended(now);
-        let is_paused = rules.queue.is_some()
-            && (rules.sale == Sale::Paused || is_running_phase && self.has_only_paused_nights(event, now));
+        let waits_for_nights = is_running_phase
+            && (self.has_only_paused_nights(event, now) || self.has_no_stock_beside_paused_night(event, now));
+        let is_paused = rules.queue.is_some() && (rules.sale == Sale::Paused || waits_for_nights);
         match (self.pause(event), is_paused) {
             (None, true) => {
                 self.pauses.insert(event, vec![Pause { since: now }]);

@@ -271,6 +271,9 @@ impl Ledger {
     pub(crate) fn update_stock(&mut self, from: ShardId, event: EventId, stock: Stock, now: Timestamp) {
         if let Some(room) = self.waiting_rooms.get_mut(&event) {
             room.update_stock(from, stock);
+            if self.version >= version::PAUSES_STOP_TURNS && !self.archive.is_sealed(event) {
+                self.follow_pause(event, now);
+            }
             self.schedule_waiting_room(event, now);
         }
     }

@@ -70,7 +70,9 @@ impl Ledger {
             let room_shard = self.event(event).map(|it| it.plan.rules.waiting_room_shard);
             let may_be_lost = room_shard.is_some_and(|it| self.may_have_lost_passes(it));
             let key = BuyerKey { event, ..key };
-            Some((event, self.buyers.check_pass(key, pass, may_be_lost, now)?))
+            let paused_since = self.pause(event).map(|it| it.since);
+            let session = self.buyers.check_pass(key, pass, may_be_lost, paused_since, now)?;
+            Some((event, session))
         } else {
             None
         };

@@ -317,6 +317,11 @@ impl WaitingRoom {
         }
     }
 
+    /// Whether a shard other than `shard` has reported available seats.
+    pub(crate) fn has_stock_outside(&self, shard: ShardId) -> bool {
+        self.stock.iter().any(|(of, stock)| *of != shard && stock.available > 0)
+    }
+
     pub fn event(&self) -> EventId {
         self.event
     }
@@ -332,7 +337,7 @@ impl WaitingRoom {
             Sale::Closed | Sale::Cancelled => WaitingRoomState::Closed,
             _ if !left => WaitingRoomState::SoldOut,
             Sale::Paused => WaitingRoomState::Paused,
-            // All nights of a phase are paused. That does not delay its draw.
+            // A phase waits for paused nights. That does not delay its draw.
             _ if self.is_stopped() && self.draw.is_some() => WaitingRoomState::Paused,
             Sale::Scheduled | Sale::Open if self.draw.is_some() => WaitingRoomState::Open,
             Sale::Scheduled | Sale::Open if self.closed.is_some() => WaitingRoomState::Drawing,

@@ -1,6 +1,6 @@
 //! P7: while a sale is paused, or every night of a phase, its waiting room neither admits nor skips anyone (ADR 0157).
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use ledger::change::Change;
 use ledger::events::{EventRules, Sale};
@@ -13,23 +13,27 @@ use super::RunRecord;
 struct Shard<'a> {
     version: u16,
     rules: BTreeMap<EventId, &'a EventRules>,
-    paused_since: BTreeMap<EventId, Timestamp>,
+    paused: BTreeSet<EventId>,
+    maybe_paused_since: BTreeMap<EventId, Timestamp>,
 }
 
 impl Shard<'_> {
-    fn is_paused(&self, room: &EventRules) -> bool {
+    /// Whether the waiting room must be paused, and whether it can be. With one paused night, the stock decides.
+    fn is_paused(&self, room: &EventRules) -> [bool; 2] {
         let tour = |rules: &EventRules| rules.tour.as_ref().map(|it| it.id);
         let is_night = |it: &&&EventRules| tour(it) == tour(room) && it.phase().is_none();
         let has = |sale| self.rules.values().filter(is_night).any(|it| it.sale == sale);
         let has_paused_nights = has(Sale::Paused) && !has(Sale::Open) && !has(Sale::Scheduled);
-        self.version >= version::PAUSES_STOP_TURNS
-            && (room.sale == Sale::Paused || room.phase().is_some() && has_paused_nights)
+        [has_paused_nights, has(Sale::Paused)].map(|by_nights| {
+            self.version >= version::PAUSES_STOP_TURNS
+                && (room.sale == Sale::Paused || room.phase().is_some() && by_nights)
+        })
     }
 }
 
 #[derive(Default)]
 pub(super) struct Pauses {
-    /// The total length of each waiting room's pauses that have ended, in the shard that keeps it.
+    /// The greatest possible length of each waiting room's pauses that have ended, in the shard that keeps it.
     pub(super) length_ms: BTreeMap<EventId, u64>,
     wrong: Vec<String>,
 }
@@ -53,16 +57,23 @@ pub(super) fn pauses(record: &RunRecord) -> Pauses {
                         shard.rules.extend(applied.rules());
                         has_changed = true;
                     }
-                    Change::QueueAdmitted { event, .. } if shard.paused_since.contains_key(event) => {
+                    Change::QueueAdmitted { event, .. } if shard.paused.contains(event) => {
                         found.wrong.push(format!("{event:?} has admitted during a pause"));
                     }
                     _ => {}
                 }
             }
             for (event, rules) in shard.rules.iter().filter(|_| has_changed) {
-                if shard.is_paused(rules) && rules.waiting_room_shard == entry.shard {
-                    shard.paused_since.entry(*event).or_insert(entry.clock);
-                } else if let Some(since) = shard.paused_since.remove(event) {
+                let is_here = rules.waiting_room_shard == entry.shard;
+                let [is_paused, may_be_paused] = shard.is_paused(rules);
+                if is_here && is_paused {
+                    shard.paused.insert(*event);
+                } else {
+                    shard.paused.remove(event);
+                }
+                if is_here && may_be_paused {
+                    shard.maybe_paused_since.entry(*event).or_insert(entry.clock);
+                } else if let Some(since) = shard.maybe_paused_since.remove(event) {
                     *found.length_ms.entry(*event).or_default() += entry.clock.since_ms(since);
                 }
             }
