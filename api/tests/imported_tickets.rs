@@ -276,6 +276,38 @@ async fn a_seat_gets_no_second_ticket_while_its_first_cannot_move() {
     assert_eq!([&answer["valid"], &answer["doubtful"]], [1, 3]);
 }
 
+/// A replica that lags hides the order from the comparison, as if it were placed just after it.
+#[tokio::test]
+async fn a_place_that_is_ordered_during_an_import_is_not_imported() {
+    let seated = |name| json!({"name": name, "rows": 2, "seats_per_row": 9, "price": 1_000});
+    let mut evening = Evening::new().await;
+    let sections = json!(["A", "B", "C"].map(seated));
+    evening.event = evening.server.event(|event| event["sections"] = sections.clone()).await;
+    let backend = &evening.server.backend;
+    let event = ledger::EventId(catalogue::text::parse_id(&evening.event).expect("an id"));
+    let record = || evening.server.context.event(event).expect("the event");
+    let shard = record().plan.sections[1].shard;
+    let lag = backend.lag_later(shard, 0);
+    evening.server.buy(&evening.event, &evening.buyer, ["B-1-1"]).await;
+    lag();
+    let catch_up = async {
+        while record().details.imported.is_empty() {
+            tokio::task::yield_now().await;
+        }
+        backend.has_caught_up(shard);
+        std::future::pending::<Answer>().await
+    };
+    let list = "Barcode,Section,Row,Seat,Status\nS-1,A,2,1,paid\nS-2,B,1,1,paid\n";
+    let first = tokio::select! {
+        biased;
+        answer = import(&evening, "", list) => answer,
+        answer = catch_up => answer,
+    };
+    assert_eq!(first.error(), "VERSION_CONFLICT");
+    let again = import(&evening, "", list).await.expect(201);
+    assert_eq!([&again["valid"], &again["doubtful"]], [1, 1]);
+}
+
 /// A correction must not restore the capacity of the hall plan.
 #[tokio::test]
 async fn imported_places_in_a_hall_stay_off_sale_after_a_correction() {

@@ -110,7 +110,12 @@ pub async fn create(
     let entry = audit.entry(context, "tickets.import", about);
     context.add_audit_entry(entry).await?;
     let (places, contested) = (placement.occupied, placement.contested);
-    Box::pin(places.raise(context, audit, record, &contested)).await?;
+    let version = Box::pin(places.raise(context, audit, record, &contested)).await?;
+    if !Box::pin(placement.new_places.confirm(context, record, version)).await? {
+        Box::pin(occupied::recount(context, audit, record)).await?;
+        let detail = "an order may have taken a place of the list meanwhile, so nothing was imported";
+        return Err(Problem::new(Code::VERSION_CONFLICT, detail).retry_after_s(1));
+    }
     store(context, record, &tickets).await?;
     Box::pin(occupied::recount(context, audit, record)).await?;
     Ok(answer)

@@ -67,16 +67,17 @@ impl Occupied {
         Ok(correction)
     }
 
-    /// Takes these places off sale in addition to the recorded ones, and blocks the seats `contested`.
+    /// Takes these places off sale in addition to the recorded ones, and blocks the seats `contested`. Returns the
+    /// event's version that has them.
     pub async fn raise(
         &self,
         context: &Context,
         audit: &AuditContext,
         record: &EventRecord,
         contested: &BTreeSet<EventSeat>,
-    ) -> Result<(), Problem> {
+    ) -> Result<u64, Problem> {
         if self.seats.is_empty() && self.counts.is_empty() && contested.is_empty() {
-            return Ok(());
+            return Ok(record.plan.version);
         }
         for shard in record.plan.shards() {
             context.require_version(shard, IMPORTED_PLACES)?;
@@ -93,7 +94,7 @@ impl Occupied {
             }
             with_imported_seats(record, all.correction(record)?, &(&all.seats | contested))
         });
-        saved.await.map(drop)
+        saved.await
     }
 
     fn about(&self, event: EventId) -> String {

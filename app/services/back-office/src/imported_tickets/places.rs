@@ -35,8 +35,51 @@ pub(super) struct Placement {
     pub occupied: Occupied,
     /// Seats that orders have. They are blocked, so that they do not return to the sale.
     pub contested: BTreeSet<EventSeat>,
+    pub new_places: NewPlaces,
     /// Seats of the valid tickets that the list lacks or leaves in doubt.
     seats_of_others: BTreeSet<EventSeat>,
+}
+
+/// The new places that were found available. Orders can take them until the shards have taken them off sale.
+#[derive(Default)]
+pub(super) struct NewPlaces {
+    places: Vec<Place>,
+    /// The places that imported tickets had before.
+    beside: Occupied,
+}
+
+impl NewPlaces {
+    /// Whether every shard has the event's `version`, which takes the places off sale, and no order has got one before.
+    pub async fn confirm(self, context: &Context, record: &EventRecord, version: u64) -> Result<bool, Problem> {
+        if self.places.is_empty() {
+            return Ok(true);
+        }
+        let (event, deadline) = (record.plan.event, context.config.limits.deadline);
+        for shard in record.plan.shards() {
+            context.backend.catch_up(shard, deadline).await?;
+            let installed = context.read(shard, |ledger, _| ledger.event(event).map(|it| it.plan.version))?;
+            if installed < Some(version) {
+                return Ok(false);
+            }
+        }
+        let (reader, owned) = (context.clone(), record.clone());
+        let check = move || self.are_available(&reader, &owned);
+        context.calculations.run(None, check).await?
+    }
+
+    fn are_available(&self, context: &Context, record: &EventRecord) -> Result<bool, Problem> {
+        let mut room = Room::beside(context, record, &self.beside)?;
+        for place in &self.places {
+            let is_available = match *place {
+                Place::Seat(seat) => !is_taken(context, record, seat)?,
+                Place::Standing(section) => room.take(section),
+            };
+            if !is_available {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
 }
 
 impl Placement {
@@ -105,6 +148,7 @@ impl Placement {
     ) -> Result<(), Problem> {
         let (record, accepts) = (places.record(), query.accept_seats);
         let mut room = Room::beside(context, record, &self.occupied)?;
+        self.new_places.beside = self.occupied.clone();
         let (mut unmatched, mut taken, mut full) = (Vec::new(), Vec::new(), BTreeSet::new());
         let (mut added, mut is_clear) = (Occupied::default(), vec![true; self.clear.len()]);
         let (mut kept, mut takers) = (Vec::new(), BTreeMap::new());
@@ -128,7 +172,10 @@ impl Placement {
                     full.insert(record.product_name(section).to_owned());
                     true
                 }
-                Some(_) => false,
+                Some(place) => {
+                    self.new_places.places.push(place);
+                    false
+                }
                 None => {
                     unmatched.push(label(details));
                     details.lacks_place = !accepts;
