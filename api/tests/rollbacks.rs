@@ -81,6 +81,42 @@ async fn scanners_learn_that_a_code_of_an_earlier_series_was_replaced() {
 }
 
 #[tokio::test]
+async fn a_second_restore_of_a_backup_repeats_no_code_of_the_first() {
+    let mut evening = Evening::new().await;
+    let phone = evening.phone("North").await;
+    let backend = evening.server.backend.clone();
+    let backup = backend.back_up();
+    let id = evening.tickets[0]["ticket_id"].as_str().expect("an id");
+    let path = format!("/api/v1/tickets/{id}/renew");
+    let mut renewed = Vec::new();
+    for _ in 0..2 {
+        evening.server.stop();
+        backend.restore_backup(&backup);
+        let resume = CatalogueCommand::HoldReturns { are_held: false };
+        let resumed = backend.propose_own_change(resume, Duration::from_secs(5));
+        assert!(resumed.await.is_ok_and(|it| it.outcome.is_ok()));
+        evening.server = TestServer::with_backend(backend.clone(), |_| ()).await;
+        let new = evening.server.post(&path, &evening.buyer, json!({"revision": 0}));
+        renewed.push(new.await.expect(200));
+    }
+    assert_eq!(renewed[0]["revision"], renewed[1]["revision"]);
+    let scans = [
+        (&renewed[0]["code"], "unknown"),
+        (&renewed[0]["short_code"], "unknown"),
+        (&renewed[1]["code"], "admitted"),
+        (&evening.tickets[1]["code"], "admitted"),
+    ];
+    for (id, (code, result)) in (1..).zip(scans) {
+        let code = code.as_str().expect("a code");
+        assert_eq!(
+            evening.scan(&phone, id, code, json!({})).await["result"],
+            result,
+            "{id}"
+        );
+    }
+}
+
+#[tokio::test]
 async fn an_event_leaves_the_archive_only_after_the_local_replicas_have_it() {
     let evening = Evening::new().await;
     let backend = &evening.server.backend;

@@ -38,6 +38,11 @@ pub const fn renewals(revision: u16) -> u16 {
     revision % (1 << RENEWAL_BITS)
 }
 
+/// The series in which the code with this revision was issued.
+pub const fn series(revision: u16) -> u8 {
+    (revision >> RENEWAL_BITS) as u8
+}
+
 /// Lists every revision (version number) that a ticket's code can have if the code was replaced at most `renewals_max`
 /// times. Each rollback starts a new range of revisions, called a series. The result covers the series from 0 to
 /// `series`.
@@ -50,8 +55,7 @@ pub fn revisions(renewals_max: u16, series: u8) -> impl Iterator<Item = u16> {
 /// Lists all revisions that a ticket may have had before `revision`. A revision is a version of the ticket's code. The
 /// list includes the revisions that may have been issued before a restore or repair of the shard.
 pub fn revisions_before(revision: u16) -> impl Iterator<Item = u16> {
-    let series = (revision >> RENEWAL_BITS) as u8;
-    revisions(renewals(revision), series).filter(move |it| *it < revision)
+    revisions(renewals(revision), series(revision)).filter(move |it| *it < revision)
 }
 
 /// Lists the revisions that a ticket's code may have had just before the code was renewed to `revision`. That is not

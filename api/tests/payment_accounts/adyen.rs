@@ -196,6 +196,7 @@ impl Sale {
         let restore = CatalogueCommand::RecordRestore(Restore {
             mark: backend.restores().len() as u32 + 1,
             cuts_s: vec![0; if asks { SHARDS.into() } else { 0 }],
+            code_series: Vec::new(),
         });
         let recorded = backend.propose_own_change(restore, Duration::from_secs(5));
         recorded.await.unwrap().outcome.expect("it is new");

@@ -39,6 +39,9 @@ pub struct Restore {
     pub mark: u32,
     /// For each shard from 1 on, the last second of its restored state, since the Unix epoch.
     pub cuts_s: Vec<u32>,
+    /// For each shard from 1 on, the [series of ticket codes](ledger::Ledger::code_series) of its restored state. Codes
+    /// of later series depend on `mark`. Empty for a repair, and below cluster version 8.
+    pub code_series: Vec<u32>,
 }
 
 impl Restore {

@@ -193,6 +193,7 @@ fn a_repair_without_the_copy_of_a_core_node_pauses_the_sales_in_its_shard() {
             restore: Restore {
                 mark: 1,
                 cuts_s: vec![1],
+                code_series: Vec::new(),
             },
             may_lack_tickets,
             at: now,

@@ -101,6 +101,7 @@ fn refunds_wait_after_a_restore_also_when_its_audit_record_was_evicted() {
     let record = CatalogueCommand::RecordRestore(catalogue::Restore {
         mark: 7,
         cuts_s: vec![1],
+        code_series: Vec::new(),
     });
     for (version, command) in [(RESTORES, record), (RESTORES - 1, raise())] {
         let mut catalogue = restored(version);

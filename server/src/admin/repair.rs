@@ -220,5 +220,9 @@ fn new_series(admin: &Admin, shard: ShardId, mark: u32) -> Restore {
     let cut_ms = admin.context.backend.now().0.saturating_sub(1_000).max(stamped);
     let mut cuts_s = vec![u32::MAX; usize::from(shard.0) - 1];
     cuts_s.push((cut_ms / 1_000) as u32);
-    Restore { mark, cuts_s }
+    Restore {
+        mark,
+        cuts_s,
+        code_series: Vec::new(),
+    }
 }

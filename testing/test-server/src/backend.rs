@@ -243,6 +243,7 @@ impl LocalBackend {
         let restore = CatalogueCommand::RecordRestore(catalogue::Restore {
             mark: 7,
             cuts_s: Vec::new(),
+            code_series: Vec::new(),
         });
         let at = self.now();
         let recorded = self.lock().apply_catalogue(at, Some(&entry), &restore);
@@ -266,6 +267,7 @@ impl LocalBackend {
                 restore: catalogue::Restore {
                     mark: copy.shard().0.into(),
                     cuts_s: Vec::new(),
+                    code_series: Vec::new(),
                 },
                 may_lack_tickets: false,
                 at: self.now(),

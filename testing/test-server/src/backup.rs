@@ -37,6 +37,12 @@ impl LocalBackend {
         let clocks: Vec<_> = clocks.collect();
         let mark = id as u32;
         let cuts_s = clocks.iter().map(|(_, at)| (at.0 / 1_000) as u32).collect();
+        let code_series = state.ledgers.iter().map(|(it, _)| it.code_series().into()).collect();
+        let restore = Restore {
+            mark,
+            cuts_s,
+            code_series,
+        };
         let origin_cluster_id = 1;
         for (entry, command) in [
             (
@@ -47,7 +53,7 @@ impl LocalBackend {
                 Some(entry(id, RESTORE_ACTION)),
                 CatalogueCommand::SetOriginCluster { origin_cluster_id },
             ),
-            (None, CatalogueCommand::RecordRestore(Restore { mark, cuts_s })),
+            (None, CatalogueCommand::RecordRestore(restore)),
         ] {
             let applied = state.apply_catalogue(backup.at, entry.as_ref(), &command);
             applied.expect("the cluster version has restores");

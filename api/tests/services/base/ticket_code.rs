@@ -1,7 +1,7 @@
 //! Signed ticket codes, their short form and their ids.
 
 use base::keys::code::{CodeFacts, ShortCode, sign, verify};
-use base::keys::code_id::CodeIds;
+use base::keys::code_id::{CodeIds, CodeMarks};
 use ed25519_dalek::{SigningKey, VerifyingKey};
 use ledger::{SeatNo, SectionNo, ShardId, TicketId};
 
@@ -84,11 +84,17 @@ fn codes_of_other_systems_are_read_as_people_type_them() {
 #[test]
 fn a_code_id_depends_on_key_and_revision_and_leads_back_to_its_ticket() {
     let (ids, ticket) = (CodeIds([1; 32]), TicketId::new(ShardId(3), 7 << 70 | 9));
+    let restore = catalogue::Restore {
+        mark: u32::MAX,
+        cuts_s: vec![1; 3],
+        code_series: vec![0; 3],
+    };
+    let marks = CodeMarks::new(&[restore], ShardId(3));
     for revision in [0, 1, u16::MAX] {
-        let id = ids.of(ticket, revision);
-        assert_eq!((ids.ticket(id, revision), id.shard()), (ticket, ShardId(3)));
-        assert_ne!(id, CodeIds([2; 32]).of(ticket, revision));
-        assert_ne!(id.0 >> 80, ids.of(ticket, revision ^ 1).0 >> 80);
+        let id = ids.of(ticket, revision, marks);
+        assert_eq!((ids.ticket(id, revision, marks), id.shard()), (ticket, ShardId(3)));
+        assert_ne!(id, CodeIds([2; 32]).of(ticket, revision, marks));
+        assert_ne!(id.0 >> 80, ids.of(ticket, revision ^ 1, marks).0 >> 80);
     }
-    assert_eq!(ids.ticket(ticket, 1), ticket);
+    assert_eq!(ids.ticket(ticket, 1, marks), ticket);
 }

@@ -11,6 +11,7 @@ fn a_series_names_the_event_the_shard_and_the_last_restore_before_the_document()
     let restore = |mark, cut_s| Restore {
         mark,
         cuts_s: vec![0, cut_s],
+        code_series: Vec::new(),
     };
     let restores = [restore(33, 100), restore(u32::MAX, 200)];
     let series = Series::new(&restores, EventId(0x1_0000_0083), ShardId(2));

@@ -5,7 +5,7 @@ use crate::{Actor, AuditEntry, AuditRecord, Restore};
 messages! {
     AuditRecord = AuditRecord { number, at: at_ms, entry }
     AuditEntry = AuditEntry { id, actor, request, action, about }
-    Restore = Restore { mark, cuts_s }
+    Restore = Restore { mark, cuts_s, code_series }
 }
 
 numbered! { Actor = Actor {

@@ -250,6 +250,7 @@ impl Generator {
             Kind::RecordRestore => Command::RecordRestore(catalogue::Restore {
                 mark: 7,
                 cuts_s: vec![self.below(8) as u32],
+                code_series: vec![2],
             }),
             Kind::EndReconciliation => Command::EndReconciliation,
             Kind::HoldReturns => Command::HoldReturns {
@@ -264,7 +265,11 @@ impl Generator {
                     voters: vec![(self.mostly(founder, &[0]), "peer:1".to_owned())],
                 };
                 let (mark, cuts_s) = (8, vec![u32::MAX, 5]);
-                let restore = catalogue::Restore { mark, cuts_s };
+                let restore = catalogue::Restore {
+                    mark,
+                    cuts_s,
+                    code_series: Vec::new(),
+                };
                 Command::BeginRepair {
                     generation,
                     restore,

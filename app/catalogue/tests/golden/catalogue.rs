@@ -694,6 +694,7 @@ fn parts_of_a_restore() -> Vec<Bytes> {
     let restored = CatalogueCommand::RecordRestore(catalogue::Restore {
         mark: 7,
         cuts_s: vec![1, 2],
+        code_series: Vec::new(),
     });
     catalogue.apply(&restored).expect("a valid command");
     save(&catalogue).split_off(2)
@@ -736,6 +737,7 @@ pub fn command_lines() -> Lines {
     let restored = catalogue::Restore {
         mark: 7,
         cuts_s: vec![1, 2],
+        code_series: Vec::new(),
     };
     commands.push((None, CatalogueCommand::RecordRestore(restored)));
     commands.push((None, CatalogueCommand::EndReconciliation));
@@ -848,6 +850,12 @@ pub fn command_lines() -> Lines {
     commands.push((None, posted));
     commands.push((None, crate::settlement_mails::set(&[1], &[2, 3], 4)));
     commands.push((None, crate::settlement_mails::mailed(2, 5, true)));
+    let restored = catalogue::Restore {
+        mark: 7,
+        cuts_s: vec![1, 2],
+        code_series: vec![0, 3],
+    };
+    commands.push((None, CatalogueCommand::RecordRestore(restored)));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 

@@ -11,7 +11,7 @@ use ledger::{EventId, SeatNo, SectionNo, ShardId, Timestamp};
 #[rustfmt::skip] // one value a line
 pub fn commands() -> impl Iterator<Item = CatalogueCommand> {
     let generation = ShardGeneration { shard: ShardId(2), number: 3, founder: 4, voters: vec![(4, "d:1".to_owned())] };
-    let restore = Restore { mark: 5, cuts_s: vec![u32::MAX, 6] };
+    let restore = Restore { mark: 5, cuts_s: vec![u32::MAX, 6], code_series: Vec::new() };
     let (event, section) = (EventId(7), SectionNo(8));
     let measures = [
         None,

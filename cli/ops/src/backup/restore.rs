@@ -329,7 +329,15 @@ pub(crate) fn set_origin_cluster(
     let hash = Sha256::digest(audit_entry.id.to_be_bytes());
     let mark = u32::from_be_bytes([hash[0], hash[1], hash[2], hash[3]]);
     let cuts_s = last_seconds(state, files)?;
-    let restore = CatalogueCommand::RecordRestore(Restore { mark, cuts_s });
+    let ledgers = state.replicas.ledgers.values();
+    let code_series = ledgers
+        .map(|it| it.read(|ledger, _, _| u32::from(ledger.code_series())))
+        .collect();
+    let restore = CatalogueCommand::RecordRestore(Restore {
+        mark,
+        cuts_s,
+        code_series,
+    });
     state.append(catalogue::codec::encode_audited(None, &restore))?;
     let rollback = proto::encode_command(&Command::RecordRollback { mark });
     for shard in state.replicas.ledgers.shards() {

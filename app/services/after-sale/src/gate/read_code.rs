@@ -52,7 +52,7 @@ pub(super) async fn read(
             event: half,
             ..
         } if half == event_half(event.plan.event) => CodeContent::Ticket {
-            ticket: context.code_ids.ticket(ticket, revision),
+            ticket: context.code_ids.ticket(ticket, revision, context.code_marks(ticket)),
             revision,
             short: Some(ShortCode::of(ticket, revision)),
             digits: digits_behind(code).map(str::to_owned),

@@ -141,12 +141,13 @@ impl UnsignedPass {
     pub async fn new(context: &Context, found: &FoundTicket) -> Result<Self, Problem> {
         let (content, language) = content(context, found).await?;
         let area = found.record.plan.area(found.ticket.section.section);
+        let marks = context.code_marks(found.ticket.id);
         Ok(Self {
             is_donation: area.is_some_and(|it| it.kind == AreaKind::Donation),
             content,
             language,
             record: found.record.clone(),
-            token: context.pass_tokens.token(found.ticket.id, found.revision),
+            token: context.pass_tokens.token(found.ticket.id, found.revision, marks),
         })
     }
 

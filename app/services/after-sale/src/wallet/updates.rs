@@ -153,7 +153,8 @@ pub async fn latest_pass(
     let ticket = if revision == found.revision {
         ticket
     } else {
-        ticket.without_code(context.pass_tokens.token(found.ticket.id, revision))
+        let marks = context.code_marks(found.ticket.id);
+        ticket.without_code(context.pass_tokens.token(found.ticket.id, revision, marks))
     };
     let (fingerprint, now) = (ticket.fingerprint(context), context.backend.now());
     let date = versions.date_to_send(found.ticket.id, fingerprint, if_modified_since, now);
@@ -177,7 +178,8 @@ async fn authorize(context: &Context, credentials: PassCredentials<'_>) -> Resul
     check_type(context, credentials.pass_type)?;
     let unknown = || Problem::new(Code::TICKET_UNKNOWN, "no such ticket");
     let id = text::parse_ticket(credentials.serial_number).ok_or_else(unknown)?;
-    let revision = context.pass_tokens.verify(id, credentials.authorization)?;
+    let marks = context.code_marks(id);
+    let revision = context.pass_tokens.verify(id, credentials.authorization, marks)?;
     // Another node may have notified the device of a change that this one has not applied yet.
     for shard in [SYSTEM, id.shard()] {
         let deadline = context.config.limits.deadline;

@@ -4,6 +4,7 @@ use api_types::problem::Problem;
 use base::Context;
 use base::halls::Places;
 use base::keys::code::ShortCode;
+use base::keys::code_id::CodeMarks;
 use base::keys::code_reader::Code;
 use base::keys::one_time::typed_with_digits;
 use catalogue::archive::ArchiveKey;
@@ -37,7 +38,9 @@ pub(super) fn by_id_or_code(context: &Context, text: &str) -> Result<Option<Orde
         return Ok(Some(id));
     }
     let ticket = match context.ticket_keys.reader().read(text) {
-        Code::Signed { ticket, revision, .. } => Some(context.code_ids.ticket(ticket, revision)),
+        Code::Signed { ticket, revision, .. } => {
+            Some(context.code_ids.ticket(ticket, revision, context.code_marks(ticket)))
+        }
         Code::Short(_) => match typed_code(text).filter(|_| !context.is_archive()) {
             Some(code) => ticket_with(context, code)?,
             None => text::parse_ticket(text),
@@ -54,7 +57,9 @@ pub(super) fn by_id_or_code(context: &Context, text: &str) -> Result<Option<Orde
 /// The keys under which the archive has the order that a text names. Typed codes are not indexed.
 pub(super) fn archive_keys(context: &Context, text: &str) -> Vec<ArchiveKey> {
     let ticket = match context.ticket_keys.reader().read(text) {
-        Code::Signed { ticket, revision, .. } => Some(context.code_ids.ticket(ticket, revision)),
+        Code::Signed { ticket, revision, .. } => {
+            Some(context.code_ids.ticket(ticket, revision, context.code_marks(ticket)))
+        }
         Code::Short(_) => text::parse_ticket(text),
     };
     let keys = [
@@ -86,8 +91,9 @@ fn ticket_with(context: &Context, code: ShortCode) -> Result<Option<TicketId>, P
                 tickets.extend(revisions.chain([newest]).map(|revision| (ticket, revision)));
             }
         })?;
+        let marks = CodeMarks::new(&context.backend.restores(), shard);
         let has_code = |&(ticket, revision): &(TicketId, u16)| {
-            let ids = [context.code_ids.of(ticket, revision), ticket];
+            let ids = [context.code_ids.of(ticket, revision, marks), ticket];
             ids.iter().any(|id| ShortCode::of(*id, revision) == code)
         };
         if let Some((ticket, _)) = tickets.into_iter().find(has_code) {

@@ -31,7 +31,7 @@ use crate::config::backup_places::BackupPlaces;
 use crate::config::probes::Probes;
 use crate::identity::{Identities, SessionTokens};
 use crate::incidents::Incidents;
-use crate::keys::code_id::CodeIds;
+use crate::keys::code_id::{CodeIds, CodeMarks};
 use crate::keys::{PassTokens, QueueTokens, TicketKeys};
 use crate::metrics::Metrics;
 use crate::pools::{Calculations, Pools, Tenant};
@@ -179,6 +179,11 @@ impl Resources {
 }
 
 impl Scope {
+    /// The marks in the codes of a ticket. Its code ids have the same.
+    pub fn code_marks(&self, ticket: ledger::TicketId) -> CodeMarks {
+        CodeMarks::new(&self.backend.restores(), ticket.shard())
+    }
+
     fn new(resources: Arc<Resources>, backend: Arc<dyn SaleBackend>, tenant: Tenant) -> Self {
         Self {
             backend,

@@ -7,7 +7,8 @@
 //! The cipher is a Feistel network over the 110 free bits of the UUID. The shard stays readable, and the UUID's version
 //! tells a code id (4) from a ticket id (8).
 
-use ledger::TicketId;
+use catalogue::Restore;
+use ledger::{ShardId, TicketId, shard_generation};
 use sha2::{Digest, Sha256};
 
 const HIGH_MASK: u64 = u64::MAX >> 16;
@@ -22,24 +23,52 @@ const CODE_VERSION: u128 = 4 << 76;
 
 const ROUNDS: u8 = 4;
 
+/// For each series of a shard's codes, the mark of the latest restore before it; 0 without one.
+///
+/// Two clusters that are restored from the same backup issue the same revisions. Their marks differ, so neither accepts
+/// the new codes and wallet tokens of the other.
+#[derive(Clone, Copy)]
+pub struct CodeMarks([u16; shard_generation::MAX as usize + 1]);
+
+impl CodeMarks {
+    /// `restores` are oldest first.
+    pub fn new(restores: &[Restore], shard: ShardId) -> Self {
+        let mut marks = [0; shard_generation::MAX as usize + 1];
+        let index = usize::from(shard.0).checked_sub(1);
+        for restore in restores {
+            if let Some(last) = index.and_then(|it| restore.code_series.get(it)) {
+                let later = marks.iter_mut().skip(*last as usize + 1);
+                later.for_each(|mark| *mark = restore.mark as u16);
+            }
+        }
+        Self(marks)
+    }
+
+    /// Mixes the mark of a revision into the free bits of a ticket's id. A second call removes it.
+    pub fn mix(self, ticket: TicketId, revision: u16) -> TicketId {
+        let mark = self.0[usize::from(shard_generation::series(revision))];
+        TicketId(ticket.0 ^ (u128::from(mark) << 16))
+    }
+}
+
 /// The key of all code ids. Without `Debug`, so that it does not get into logs.
 #[derive(Clone, Copy)]
 pub struct CodeIds(pub [u8; 32]);
 
 impl CodeIds {
     /// The code id of one revision of a ticket.
-    pub fn of(self, ticket: TicketId, revision: u16) -> TicketId {
-        let plain = ticket.0 ^ u128::from(revision);
+    pub fn of(self, ticket: TicketId, revision: u16, marks: CodeMarks) -> TicketId {
+        let plain = marks.mix(ticket, revision).0 ^ u128::from(revision);
         TicketId(self.permute(plain, 0..ROUNDS) & !VERSION_MASK | CODE_VERSION)
     }
 
     /// The ticket that a code with this id and revision names. Earlier codes and tokens contain the ticket's own id.
-    pub fn ticket(self, id: TicketId, revision: u16) -> TicketId {
+    pub fn ticket(self, id: TicketId, revision: u16, marks: CodeMarks) -> TicketId {
         if !is_code_id(id) {
             return id;
         }
         let plain = self.permute(id.0, (0..ROUNDS).rev()) & !VERSION_MASK | TICKET_VERSION;
-        TicketId(plain ^ u128::from(revision))
+        marks.mix(TicketId(plain ^ u128::from(revision)), revision)
     }
 
     /// Each round is its own inverse.

@@ -10,7 +10,7 @@ use ledger::{EventId, TicketId};
 use people::WalletDeviceId;
 use sha2::Sha256;
 
-use super::code_id::CodeIds;
+use super::code_id::{CodeIds, CodeMarks};
 use super::one_time::CodeKey;
 use crate::identity::hmac;
 
@@ -23,19 +23,19 @@ impl PassTokens {
     }
 
     /// The token of a ticket: revision, `-`, and 32 digits.
-    pub fn token(&self, ticket: TicketId, revision: u16) -> String {
-        let mac = self.mac(ticket, revision).finalize().into_bytes();
+    pub fn token(&self, ticket: TicketId, revision: u16, marks: CodeMarks) -> String {
+        let mac = self.mac(marks.mix(ticket, revision), revision).finalize().into_bytes();
         format!("{revision}-{}", text::hex(&mac[..16]))
     }
 
     /// The revision of a ticket to which the token of a request belongs.
-    pub fn verify(&self, ticket: TicketId, authorization: Option<&str>) -> Result<u16, Problem> {
+    pub fn verify(&self, ticket: TicketId, authorization: Option<&str>, marks: CodeMarks) -> Result<u16, Problem> {
         let token = authorization.and_then(|value| value.strip_prefix("ApplePass "));
         let read = |token: &str| {
             let (revision, digits) = token.split_once('-')?;
             let revision: u16 = revision.parse().ok()?;
             let digits = text::parse_hex(digits).filter(|bytes| bytes.len() == 16)?;
-            let mac = self.mac(ticket, revision);
+            let mac = self.mac(marks.mix(ticket, revision), revision);
             mac.verify_truncated_left(&digits).ok()?;
             Some(revision)
         };

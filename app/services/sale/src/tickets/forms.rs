@@ -8,13 +8,14 @@
 use api_types::problem::Problem;
 use base::Context;
 use base::keys::code::ShortCode;
-use base::keys::code_id::CodeIds;
+use base::keys::code_id::{CodeIds, CodeMarks};
 use ledger::TicketId;
 use ledger::seats::TicketState;
 
 #[derive(Clone, Copy)]
 pub struct CodeForms {
     ids: CodeIds,
+    marks: CodeMarks,
     ticket: TicketId,
     /// The highest revision of the ticket's code that contains the ticket's id unencrypted; `None` if no revision does.
     /// See [`ledger::Ledger::last_old_revision`].
@@ -36,6 +37,7 @@ pub fn code_forms(context: &Context, ticket: TicketId) -> Result<CodeForms, Prob
     })?;
     Ok(CodeForms {
         ids: context.code_ids,
+        marks: context.code_marks(ticket),
         ticket,
         last_old,
         is_void,
@@ -50,7 +52,7 @@ impl CodeForms {
 
     /// The encrypted id in this revision of the ticket's QR code.
     pub fn id(self, revision: u16) -> TicketId {
-        self.ids.of(self.ticket, revision)
+        self.ids.of(self.ticket, revision, self.marks)
     }
 
     /// The ticket's short code, which the holder sees and door staff can type instead of scanning. It also identifies

@@ -204,11 +204,12 @@ async fn catch_up_with_order(context: &Context, ticket: &Ticket) -> Result<(), P
 /// Finds a ticket by the encrypted id in its QR code. Decrypting the id requires the code's revision, which third-party
 /// scanners do not send, so each revision is tried.
 fn ticket_of_code_id(context: &Context, id: TicketId) -> Result<Option<TicketId>, Problem> {
-    let first = context.code_ids.ticket(id, 0);
+    let marks = context.code_marks(id);
+    let first = context.code_ids.ticket(id, 0, marks);
     context.read(id.shard(), |ledger, _| {
         let tickets = ledger.tickets();
         let revisions = ledger::shard_generation::revisions(REVISIONS_MAX, ledger.code_series());
-        let mut candidates = revisions.map(|revision| first.0 ^ u128::from(revision));
+        let mut candidates = revisions.map(|revision| marks.mix(first, revision).0 ^ u128::from(revision));
         candidates.find_map(|ticket| Some(tickets.get(TicketId(ticket))?.id))
     })
 }
