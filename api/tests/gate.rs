@@ -394,10 +394,37 @@ async fn a_lagging_replica_of_the_order_does_not_make_a_reduced_ticket_an_ordina
     assert_ne!(shard_of(&second[0]), home);
     let cursor = list["cursor"].as_str().expect("a cursor");
     let path = format!("/api/v1/gate/changes?after={cursor}");
+    let ticket = format!("/api/v1/tickets/{}", second[0]);
+    let ticket = server.get(&ticket, &evening.buyer).await.expect(200);
+    let code = ticket["short_code"].as_str().expect("a code");
+    let new_list = async || {
+        server.backend.advance(10_000);
+        let list = server.get("/api/v1/gate/tickets", &phone).await.expect(200);
+        let details = crate::imported_tickets::offline_details(&list, code);
+        let listed_type = details.lines().nth(2).expect("a line").to_owned();
+        (list, listed_type)
+    };
+    let changes_after = async |answer: &Value| {
+        let cursor = answer["cursor"].as_str().expect("a cursor");
+        server
+            .get(&format!("/api/v1/gate/changes?after={cursor}"), &phone)
+            .await
+    };
     lag();
-    let sold = server.get(&path, &phone).await.expect(200)["changes"][0].clone();
+    let changes = server.get(&path, &phone).await.expect(200);
+    let sold = &changes["changes"][0];
     assert!(sold[1] == "sold" && sold[6].is_null(), "{sold}");
+    let (list, listed_type) = new_list().await;
+    assert_eq!(listed_type, "");
+    let later = changes_after(&list).await.expect(200);
     server.backend.has_caught_up(home);
+    // Scanners that lack the type load the list again.
+    for answer in [&changes, &list, &later] {
+        changes_after(answer).await.refused(410, "FEED_GONE");
+    }
+    let (list, listed_type) = new_list().await;
+    assert_eq!(listed_type, "Reduced");
+    changes_after(&list).await.expect(200);
     assert_eq!(server.get(&path, &phone).await.expect(200)["changes"][0][6], "Reduced");
 }
 

@@ -468,7 +468,7 @@ async fn a_door_finds_a_ticket_by_its_buyer() {
 }
 
 /// What a code decrypts in the list of an offline scanner.
-fn offline_details(list: &Value, code: &str) -> String {
+pub fn offline_details(list: &Value, code: &str) -> String {
     let bytes = |field: &str| URL_SAFE_NO_PAD.decode(text(&list[field])).expect("Base64");
     let (code, details) = (ShortCode::read(code), bytes("details"));
     let row = bytes("hashes").chunks(8).position(|it| it == code.hash());

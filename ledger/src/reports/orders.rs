@@ -44,24 +44,4 @@ impl Ledger {
             (event, can_end)
         })
     }
-
-    /// Lists the seats in an event's orders that have a ticket type other than the default type. Each entry consists of
-    /// the leg, the seat's index in the leg, and the ticket type.
-    pub fn ticket_types_of(&self, event: EventId) -> Vec<(LegKey, u8, u8)> {
-        let types = |order: &Order| {
-            let legs = 0..order.legs.len();
-            let seats = legs.flat_map(|leg| {
-                let count = order.legs[leg].count() as u8;
-                (0..count).map(move |ordinal| (leg, ordinal))
-            });
-            let types = seats.filter_map(|(leg, ordinal)| {
-                let kind = order.seat_price(leg, ordinal)?.ticket_type;
-                (kind > 0).then(|| (order.leg_key(leg), ordinal, kind))
-            });
-            types.collect::<Vec<_>>()
-        };
-        let orders = self.orders_of(event);
-        let with_types = orders.filter(|order| !order.seat_prices().is_empty());
-        with_types.flat_map(types).collect()
-    }
 }

@@ -24,7 +24,7 @@ use super::door::{Door, Passed};
 use super::holder::{mark_if_test, shown_type};
 use super::imported_details::open_details;
 use super::known_tickets::{KnownTicket, catch_up_for_types};
-use super::list::{cursor_ending, cursor_text, parse_cursor};
+use super::list::{cursor_ending, cursor_text, parse_cursor, split_untyped};
 use super::terms::Terms;
 use crate::history::feed::ShardPage;
 
@@ -39,7 +39,8 @@ pub async fn list(context: &Context, caller: Caller, asked: ChangesQuery) -> Res
     };
     let event = Door::of(context, &caller, &door)?.event;
     let ending = cursor_ending(context, &event)?;
-    let mut cursor = parse_cursor(&asked.after, &ending)?;
+    let (after, mut untyped) = split_untyped(context, &event, &asked.after)?;
+    let mut cursor = parse_cursor(after, &ending)?;
     let (known, has_days) = (super::door::shards(&event), !Terms::of(&event).days.is_empty());
     let (mut changes, mut more) = (Vec::new(), false);
     for (shard, next) in &mut cursor {
@@ -67,12 +68,12 @@ pub async fn list(context: &Context, caller: Caller, asked: ChangesQuery) -> Res
         homes.remove(&of);
         catch_up_for_types(context, &event, homes).await;
         for change in page.lines.iter().filter_map(FeedLine::change) {
-            add(context, &event, has_days, of, change, &mut changes)?;
+            add(context, &event, has_days, of, change, &mut changes, &mut untyped)?;
         }
     }
     let passed = Passed::read(context, &event)?;
     Ok(ChangesAnswer {
-        cursor: cursor_text(&cursor, &ending),
+        cursor: cursor_text(&cursor, &ending, untyped),
         more,
         event_version: event.plan.version,
         people_in: passed.people_in,
@@ -92,7 +93,7 @@ pub(super) fn counts(passed: &Passed) -> Vec<DoorCount> {
     passed.doors.iter().map(count).collect()
 }
 
-/// Adds what a change of `event` means for its tickets.
+/// Adds what a change of `event` means for its tickets. Sets `untyped` to a ticket whose type is missing.
 fn add(
     context: &Context,
     event: &EventRecord,
@@ -100,6 +101,7 @@ fn add(
     shard: ShardId,
     change: &Change,
     changes: &mut Vec<Value>,
+    untyped: &mut Option<TicketId>,
 ) -> Result<(), Problem> {
     let id = event.plan.event;
     if change.event() != id {
@@ -107,7 +109,7 @@ fn add(
     }
     let forms = |ticket: TicketId| code_forms(context, ticket);
     let area = |ticket: TicketId| area_of(context, event, ticket);
-    let kind = |ticket: TicketId| type_of(context, event, ticket);
+    let mut kind = |ticket: TicketId| type_of(context, event, ticket, untyped);
     match change {
         Change::SeatsSold(seats) => {
             for ordinal in 0..seats.seats.count() as u8 {
@@ -169,10 +171,18 @@ fn area_of(context: &Context, event: &EventRecord, ticket: TicketId) -> Result<O
 }
 
 /// The ticket type as the list and the result of a scan have it.
-fn type_of(context: &Context, event: &EventRecord, ticket: TicketId) -> Result<Option<String>, Problem> {
+fn type_of(
+    context: &Context,
+    event: &EventRecord,
+    ticket: TicketId,
+    untyped: &mut Option<TicketId>,
+) -> Result<Option<String>, Problem> {
     let Some(known) = KnownTicket::find(context, event, ticket)? else {
         return Ok(None);
     };
+    if known.is_untyped(event) {
+        *untyped = Some(ticket);
+    }
     let own = known.sold_here().filter(|_| !known.lacks_type);
     let mut holder = Holder {
         ticket_type: own.and_then(|(ticket, kind)| shown_type(event, ticket, kind)),

@@ -18,7 +18,7 @@ use ledger::gate::{Effect, ImportedRecord, Question, decide};
 use ledger::outcome::ScanResult;
 use ledger::scan::{FirstEntry, Movement, RecordedScan, Scan};
 use ledger::seats::{EventTickets, ListedTicket, Ticket, TicketState};
-use ledger::{BuyerId, EventId, Ledger, LegKey, OrderId, SectionNo, ShardId, TicketId};
+use ledger::{BuyerId, EventId, Ledger, OrderId, SectionNo, ShardId, TicketId};
 use sale::orders::answers::names::counts_profile_name;
 use sale::tickets::forms::{CodeForms, code_forms};
 
@@ -33,7 +33,8 @@ pub(super) struct EventCopy {
     imported: Vec<ImportedRecord>,
     /// Decrypts the sections of imported tickets, which only an event with areas needs.
     reader: Option<Context>,
-    types: Vec<(LegKey, u8, u8)>,
+    /// Reads the orders of tickets, which only an event with ticket types needs.
+    type_reader: Option<Context>,
     pub doors: DoorNames,
     /// Number of the next change of each shard.
     pub cursor: Vec<(ShardId, u64)>,
@@ -46,7 +47,7 @@ impl EventCopy {
             sold: Vec::new(),
             imported: Vec::new(),
             reader: record.plan.has_areas().then(|| context.clone()),
-            types: Vec::new(),
+            type_reader: (!record.details.ticket_types.is_empty()).then(|| context.clone()),
             doors: DoorNames::default(),
             cursor: Vec::new(),
         };
@@ -58,27 +59,16 @@ impl EventCopy {
                 copy.cursor.push((shard, ledger.feed_sequence() + 1));
             })?;
         }
-        if !record.details.ticket_types.is_empty() {
-            for shard in context.router()?.shards() {
-                let types = context.read(shard, |ledger, _| ledger.ticket_types_of(event))?;
-                copy.types.extend(types);
-            }
-        }
         Ok(copy)
     }
 
     /// The copy has none afterwards.
     pub fn tickets(&mut self) -> impl Iterator<Item = KnownTicket> + use<> {
-        let types = std::mem::take(&mut self.types).into_iter();
-        let types: HashMap<(LegKey, u8), u8> = types.map(|(leg, ordinal, kind)| ((leg, ordinal), kind)).collect();
+        let type_reader = self.type_reader.take();
         let sold = std::mem::take(&mut self.sold).into_iter();
         let sold = sold.flat_map(EventTickets::list).map(move |listed| {
-            let leg = LegKey {
-                order: listed.ticket.order,
-                leg: listed.ticket.leg,
-            };
-            let kind = types.get(&(leg, listed.ticket.ordinal)).copied();
-            KnownTicket::sold(listed, Some(kind.unwrap_or(0)))
+            let kind = type_reader.as_ref().map_or(Some(0), |it| read_type(it, &listed.ticket));
+            KnownTicket::sold(listed, kind)
         });
         let imported = std::mem::take(&mut self.imported).into_iter();
         let reader = self.reader.take();
@@ -118,6 +108,12 @@ pub(super) async fn catch_up_for_types(context: &Context, event: &EventRecord, s
             tracing::debug!(?error, "scanners may lack the types of the newest tickets");
         }
     }
+}
+
+/// The type of a ticket; `None` if the local replica of its order lags or is missing. The doors go on without it.
+fn read_type(context: &Context, ticket: &Ticket) -> Option<u8> {
+    let read = context.read(ticket.order.home(), |ledger, _| type_at_home(ledger, ticket));
+    read.ok().flatten()
 }
 
 /// The type of a ticket, from the ledger of its order; `None` if that does not have the sale.
@@ -195,12 +191,7 @@ impl KnownTicket {
         })?;
         Ok(match found {
             (Some(listed), _) => {
-                let ticket = &listed.ticket;
-                let ticket_type = match context.read(ticket.order.home(), |ledger, _| type_at_home(ledger, ticket)) {
-                    Ok(Some(ticket_type)) => Some(ticket_type),
-                    // The doors go on without a replica of the order's shard.
-                    Ok(None) | Err(_) => None,
-                };
+                let ticket_type = read_type(context, &listed.ticket);
                 Some(Self::sold(listed, ticket_type))
             }
             (None, imported) => {
@@ -208,6 +199,11 @@ impl KnownTicket {
                 imported.map(|it| Self::imported(it, reader))
             }
         })
+    }
+
+    /// Whether scanners get this valid ticket without the type that it has.
+    pub(super) fn is_untyped(&self, event: &EventRecord) -> bool {
+        self.lacks_type && !self.is_void && !event.details.ticket_types.is_empty()
     }
 
     /// The ticket with the number of its type; `None` if another system has sold it.

@@ -17,7 +17,7 @@ use base::keys::code::ShortCode;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use bytes::Bytes;
-use catalogue::EventRecord;
+use catalogue::{EventRecord, text};
 use ledger::{ShardId, TicketId};
 use ring::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 use serde_json::{Value, json};
@@ -39,6 +39,9 @@ const KEYED: &str = ".keyed";
 
 /// In the cursors of a restored cluster, it precedes that cluster's mark.
 const RESTORED: &str = ".restored";
+
+/// Follows the ending of a cursor whose scanner has got tickets without their type. One of these follows in turn.
+const UNTYPED: &str = ".untyped";
 
 impl TicketList {
     /// The ticket of a typed code, with the revision that the code has.
@@ -113,7 +116,11 @@ fn make(context: &Context, places: &Places<'_>, mut copy: EventCopy) -> Result<T
     let nonce: [u8; 12] = context.random_bytes();
     let mut rows = Rows::default();
     let terms = Terms::of(record);
+    let mut untyped = None;
     for known in copy.tickets() {
+        if known.is_untyped(record) {
+            untyped = Some(known.id);
+        }
         if terms.area(known.section(record)).is_some_and(is_donation) {
             continue;
         }
@@ -156,7 +163,7 @@ fn make(context: &Context, places: &Places<'_>, mut copy: EventCopy) -> Result<T
         rows.states.extend(states_of(row, &known, &copy.doors, &terms));
     }
     let document = TicketsDocument {
-        cursor: cursor_text(&copy.cursor, &ending),
+        cursor: cursor_text(&copy.cursor, &ending, untyped),
         nonce: URL_SAFE_NO_PAD.encode(nonce),
         count: rows.count() as u64,
         hashes: URL_SAFE_NO_PAD.encode(rows.hashes),
@@ -224,9 +231,32 @@ pub(super) fn cursor_ending(context: &Context, event: &EventRecord) -> Result<St
 }
 
 /// As in `1-345.2-88`: shard and number of its next change. The [`cursor_ending`] follows.
-pub(super) fn cursor_text(cursor: &[(ShardId, u64)], ending: &str) -> String {
+pub(super) fn cursor_text(cursor: &[(ShardId, u64)], ending: &str, untyped: Option<TicketId>) -> String {
     let parts = cursor.iter().map(|(shard, next)| format!("{shard}-{next}"));
-    parts.collect::<Vec<_>>().join(".") + ending
+    let untyped = untyped.map(|it| format!("{UNTYPED}{}", text::id(it.0)));
+    let parts = parts.collect::<Vec<_>>().join(".");
+    format!("{parts}{ending}{}", untyped.unwrap_or_default())
+}
+
+/// Splits a cursor into the text for [`parse_cursor`], and the ticket that its scanner has got without a type.
+///
+/// # Errors
+/// `FEED_GONE` as soon as that type is known, so that the scanner loads the list again.
+pub(super) fn split_untyped<'a>(
+    context: &Context,
+    event: &EventRecord,
+    cursor: &'a str,
+) -> Result<(&'a str, Option<TicketId>), Problem> {
+    let Some((rest, ticket)) = cursor.split_once(UNTYPED) else {
+        return Ok((cursor, None));
+    };
+    let ticket = text::parse_ticket(ticket).filter(|it| shards(event).contains(&it.shard()));
+    let ticket = ticket.ok_or_else(|| Problem::field("after", "the cursor of an earlier answer"))?;
+    if KnownTicket::find(context, event, ticket)?.is_some_and(|it| !it.is_untyped(event)) {
+        let detail = "the types of some tickets were missing; load the list again";
+        return Err(Problem::new(Code::FEED_GONE, detail));
+    }
+    Ok((rest, Some(ticket)))
 }
 
 /// # Errors
