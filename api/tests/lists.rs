@@ -388,3 +388,23 @@ async fn money_for_a_better_seat_goes_back_in_the_lists_too() {
     becomes(&server, &order, &ann, "refunded").await;
     assert_eq!(kept().await, "0.00");
 }
+
+/// It has no posting and no correction, so its return changed the day of its sale.
+#[tokio::test]
+async fn a_free_ticket_is_returned_on_the_day_of_its_return() {
+    let server = TestServer::start().await;
+    let free = json!([{"name": "A", "rows": 2, "seats_per_row": 9, "price": 0}]);
+    let event = server.event(|event| event["sections"] = free.clone()).await;
+    let ann = server.token("ann", "buyer").await;
+    let (order, tickets) = server.buy(&event, &ann, ["A-1-1", "A-1-2"]).await;
+    for part in [json!({"ticket_ids": [tickets[0]]}), json!({})] {
+        server.backend.advance(86_400_000);
+        let olga = server.token("olga", "organizer").await;
+        let refunded = server.post(&format!("{order}/refund"), &olga, part).await;
+        assert!(refunded.status.is_success());
+    }
+    let olga = server.token("olga", "organizer").await;
+    let sales = list(&server, &olga, "sales", &format!("events={event}")).await;
+    assert_eq!(column(&sales, "day"), ["2027-01-15", "2027-01-16", "2027-01-17"]);
+    assert_eq!(column(&sales, "tickets"), [2, -1, -1]);
+}

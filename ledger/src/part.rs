@@ -8,7 +8,7 @@ use crate::credit::Account;
 use crate::events::EventPlan;
 use crate::gate::{EventDoors, ImportedRecord};
 use crate::ids::*;
-use crate::journal::Posting;
+use crate::journal::{Posting, VoidTime};
 use crate::messages::Message;
 use crate::orders::{ClosedOrder, RefusedOrder, SavedOrder};
 use crate::outcome::Rejection;
@@ -117,6 +117,8 @@ pub enum Part {
     MailboxLinks(Vec<(EventId, MailboxLink)>) = 61,
     /// The running pauses of sales with a waiting room, sorted by event.
     Pauses(Vec<(EventId, Pause)>) = 62,
+    /// The times at which tickets became void without a posting or a document, sorted by order.
+    VoidTimes(Vec<(OrderId, VoidTime)>) = 63,
 }
 
 /// The error of restoring a ledger from a damaged snapshot, whose parts contradict each other.

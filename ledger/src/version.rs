@@ -249,3 +249,5 @@ pub const MAILBOXES: u16 = 8;
 pub const PAUSES_STOP_TURNS: u16 = 8;
 /// From this cluster version on, a pay request that is repeated after its decline begins no further attempt.
 pub const PAY_REQUESTS: u16 = 8;
+/// From this cluster version on, the time is stored at which tickets become void without a posting or a document.
+pub const VOID_TIMES: u16 = 8;

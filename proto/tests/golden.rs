@@ -17,7 +17,9 @@ use crate::examples::areas;
 use crate::examples::commands::{self, EVENT, outcomes};
 use crate::examples::exchanges::{parts_with_exchanges, parts_with_line_terms, parts_with_losses};
 use crate::examples::facts::changes;
-use crate::examples::journal::{parts_with_journal, parts_with_refund_reports, parts_with_suspensions};
+use crate::examples::journal::{
+    parts_with_journal, parts_with_refund_reports, parts_with_suspensions, parts_with_void_time,
+};
 use crate::examples::refunds;
 use crate::examples::rollbacks::parts_with_rollbacks;
 use crate::examples::snapshots::*;
@@ -93,6 +95,7 @@ fn later_snapshots() -> Vec<(&'static str, Vec<Part>)> {
         ("snapshot_test_payment", refunds::parts_with_test_payment()),
         ("snapshot_mailboxes", mailboxes::parts_with_mailboxes()),
         ("snapshot_pause", mailboxes::parts_with_pause()),
+        ("snapshot_void_time", parts_with_void_time()),
     ]
 }
 

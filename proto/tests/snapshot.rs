@@ -80,6 +80,7 @@ fn name(part: &Part) -> &'static str {
         Part::Suspensions(_) => "suspensions",
         Part::RefundCalls(_) => "refund calls",
         Part::Refunds(_) => "refunds",
+        Part::VoidTimes(_) => "void times",
         Part::EarlierTerms(_) => "earlier terms",
         Part::SourceVisits(_) => "source visits",
         Part::MailboxLinks(_) => "mailbox links",

@@ -33,5 +33,6 @@ pub use booked::{BookedItem, BookedPayment, Booking};
 pub(crate) use cause::Cause;
 pub use posting::{Account, Posting, PostingKind};
 pub(crate) use queries::of_event;
+pub use record::VoidTime;
 pub(crate) use state::Journal;
 pub use totals::{Flow, OrderMoney, Total, Totals, unsigned};

@@ -18,7 +18,19 @@ use crate::state::Ledger;
 use crate::version;
 use crate::{Money, PlaceMask};
 
+/// The time at which tickets were returned or moved without a posting or a document, as free ones are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct VoidTime {
+    pub seats: PlaceMask,
+    pub at: Timestamp,
+}
+
 impl Ledger {
+    /// Oldest first. Changes below cluster version 8 have none.
+    pub fn void_times_of(&self, order: OrderId) -> &[VoidTime] {
+        self.void_times.get(&order).map_or(&[], Vec::as_slice)
+    }
+
     /// The postings of an order, oldest first. The list is empty until the order is paid.
     pub fn postings(&self, order: &Order) -> Cow<'_, [Posting]> {
         match self.journal.stored.get(&order.id) {
@@ -103,6 +115,14 @@ impl Ledger {
         let is_changed = is_corrected
             || order.valid_places() != before.valid_places
             || self.booked_payments(order) != before.payments;
+        let seats = before.valid_places.without(order.valid_places());
+        if !is_corrected && !seats.is_empty() && self.version >= version::VOID_TIMES {
+            let times = self.void_times.entry(before.order).or_default();
+            times.push(VoidTime {
+                seats,
+                at: self.clock.now,
+            });
+        }
         let rise = unsigned(Totals::of(&added).invoiced());
         let stored = self.journal.stored.get(&before.order);
         let earlier_postings = stored.unwrap_or(&before.derived).len();

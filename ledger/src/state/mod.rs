@@ -46,7 +46,7 @@ use crate::feed::Feed;
 use crate::gate::{DoorTable, ImportedTickets};
 use crate::ids::*;
 use crate::invoices::InvoiceCounts;
-use crate::journal::Journal;
+use crate::journal::{Journal, VoidTime};
 use crate::mail::MailIndex;
 use crate::messages::{Inboxes, Outboxes};
 use crate::office::ExpiredReservations;
@@ -107,6 +107,8 @@ declare_tables! {
     refund_calls: Lists<OrderId, RefundCall> as RefundCalls { name: "refund calls", since: version::REFUND_CALLS, rewind: None };
     /// The refunds of each order's payment, oldest first.
     refunds: Lists<OrderId, Refund> as Refunds { name: "refunds", since: version::REFUND_FACTS, rewind: None };
+    /// Oldest first. A place becomes void once, so a list is no longer than its order has places.
+    void_times: Lists<OrderId, VoidTime> as VoidTimes { name: "void times", since: version::VOID_TIMES, rewind: None };
     /// Each event's earlier conditions for returning tickets, which the organizer has since changed. Oldest first.
     earlier_terms: Lists<EventId, EarlierTerms> as EarlierTerms {
         name: "earlier terms", since: version::JOURNAL, rewind: Some(EarlierTerms::rewind),

@@ -59,6 +59,19 @@ pub fn parts_with_journal() -> Vec<Part> {
     parts
 }
 
+pub fn parts_with_void_time() -> Vec<Part> {
+    let mut parts = parts_with_invoices();
+    if let Some(Part::Head(head)) = parts.first_mut() {
+        head.version = 8;
+    }
+    let Some(Part::Orders(orders)) = parts.last() else {
+        panic!("the orders are the last part");
+    };
+    let (order, seats, at) = (orders[0].id, PlaceMask(0b10), Timestamp(15));
+    parts.push(Part::VoidTimes(vec![(order, ledger::journal::VoidTime { seats, at })]));
+    parts
+}
+
 /// Two refunds in the dashboard that were reported one by one.
 pub fn parts_with_refund_reports() -> Vec<Part> {
     let mut parts = parts_with_invoices();

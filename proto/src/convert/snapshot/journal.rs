@@ -1,5 +1,5 @@
 use ledger::after_sale::EarlierTerms;
-use ledger::journal::{Account, Posting, PostingKind};
+use ledger::journal::{Account, Posting, PostingKind, VoidTime};
 use ledger::office::Till;
 use ledger::payments::{Dispute, Refund, RefundCall, RefundReport, Suspension};
 use ledger::reports::SourceVisits;
@@ -51,6 +51,7 @@ patterns! {
     (OrderId, Suspension): (order, suspension) = SavedOrderSuspension { order, suspension }
     (OrderId, Refund): (order, refund) = SavedOrderRefund { order, refund }
     (OrderId, RefundCall): (order, call) = SavedRefundCall { order, call }
+    (OrderId, VoidTime): (order, VoidTime { seats, at: at_ms }) = SavedVoidTime { order, seats, at_ms }
     (EventId, SourceVisits): (event, source) = SavedSourceVisits { event, source }
     (EventId, EarlierTerms): (event, EarlierTerms { until: until_ms, returns }) = SavedEarlierTerms {
         event, until_ms, returns,

@@ -46,6 +46,7 @@ oneof! { Part = snapshot_part::Kind {
     Suspensions { 0: suspensions },
     RefundCalls { 0: calls },
     Refunds { 0: refunds },
+    VoidTimes { 0: times },
     EarlierTerms { 0: terms },
     SourceVisits { 0: sources },
     MailboxLinks { 0: links },

@@ -131,7 +131,7 @@ fn sold_by<Key: Ord>(
             continue;
         };
         // The first entry is of the sale.
-        let entries = money::entries(&paid.order, &paid.postings);
+        let entries = money::entries(&paid.order, &paid.postings, &paid.void_times);
         for (index, entry) in entries.iter().enumerate() {
             if filter.has_day(entry.at, &record.details.time_zone) {
                 let is_extra = entry.seat.is_some_and(|it| record.plan.is_extra(it.section));

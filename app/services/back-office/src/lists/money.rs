@@ -2,10 +2,11 @@
 //!
 //! The order list and the sales list add up these entries, and the entries of an order add up to its income. An entry
 //! has the time of its posting, so past days do not change. Tickets that change without a posting take the time of
-//! their document. Free tickets have neither, and keep the time of their sale.
+//! their document. Free tickets have neither, and take their [`VoidTime`], or that of their sale if an earlier
+//! release has changed them.
 
 use ledger::invoices::Invoice;
-use ledger::journal::{Posting, PostingKind};
+use ledger::journal::{Posting, PostingKind, VoidTime};
 use ledger::orders::Order;
 use ledger::{PlaceMask, SectionNo, Timestamp};
 
@@ -73,7 +74,7 @@ pub fn seats(order: &Order) -> Vec<Seat> {
 }
 
 /// Empty until the order is paid.
-pub fn entries(order: &Order, postings: &[Posting]) -> Vec<Entry> {
+pub fn entries(order: &Order, postings: &[Posting], void_times: &[VoidTime]) -> Vec<Entry> {
     if !order.was_paid() {
         return Vec::new();
     }
@@ -83,6 +84,7 @@ pub fn entries(order: &Order, postings: &[Posting]) -> Vec<Entry> {
         seats,
         invoice: order.invoice().unwrap_or_default(),
         postings: postings.iter().map(|it| (*it, whole(it.income()))).collect(),
+        void_times: void_times.to_vec(),
         entries: Vec::new(),
     };
     distribution.add_sale(order.opened_places(), order.ordered_at());
@@ -110,6 +112,7 @@ struct Distribution {
     invoice: Invoice,
     /// Each with the part of its income that is not in an entry yet.
     postings: Vec<(Posting, i64)>,
+    void_times: Vec<VoidTime>,
     entries: Vec<Entry>,
 }
 
@@ -138,7 +141,7 @@ impl Distribution {
         let sold_at = self.places(from).map(|place| self.since[place]).max();
         let at = posted_at
             .or(invoiced.map(|further| further.issued.at()))
-            .or(self.corrected_at(from))
+            .or(self.voided_at(from))
             .or(sold_at)
             .unwrap_or_default();
         self.add_seats(EntryKind::Move, at, from, -1);
@@ -171,7 +174,7 @@ impl Distribution {
                 (*left, price, tickets) = (*left - amount, price + amount, 0);
             }
             if tickets != 0 {
-                let at = self.corrected_at(only(place)).unwrap_or(self.since[place]);
+                let at = self.voided_at(only(place)).unwrap_or(self.since[place]);
                 self.entries.push(Entry {
                     at,
                     kind: EntryKind::Refund,
@@ -251,9 +254,10 @@ impl Distribution {
         prices.sum()
     }
 
-    fn corrected_at(&self, places: PlaceMask) -> Option<Timestamp> {
+    fn voided_at(&self, places: PlaceMask) -> Option<Timestamp> {
         let mut corrections = self.invoice.corrections.iter();
         let correction = corrections.find(|correction| correction.seats.overlaps(places));
-        correction.map(|correction| correction.issued.at())
+        let stored = self.void_times.iter().rfind(|it| it.seats.overlaps(places));
+        correction.map(|it| it.issued.at()).or(stored.map(|it| it.at))
     }
 }

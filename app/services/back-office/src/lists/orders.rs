@@ -142,7 +142,7 @@ impl Orders<'_> {
         if seats.is_empty() {
             return None;
         }
-        let mut entries = money::entries(&paid.order, &paid.postings);
+        let mut entries = money::entries(&paid.order, &paid.postings, &paid.void_times);
         entries.retain(|it| it.seat.as_ref().map_or(chosen.is_everything(), is_chosen));
         let of = |kinds: &'static [EntryKind]| {
             let entries = entries.iter();

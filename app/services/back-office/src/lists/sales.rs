@@ -99,7 +99,7 @@ pub fn lines(
 fn add(paid: &PaidOrder, filter: &Filter, places: &Places<'_>, sold: &mut BTreeMap<Key, Sold>) {
     let record = places.record();
     let (zone, chosen) = (&record.details.time_zone, &filter.chosen);
-    for entry in money::entries(&paid.order, &paid.postings) {
+    for entry in money::entries(&paid.order, &paid.postings, &paid.void_times) {
         let (category, kind) = match entry.seat {
             _ if !filter.has_day(entry.at, zone) => continue,
             Some(seat) if chosen.has(places, seat.section, seat.ticket_type) => {

@@ -5,7 +5,7 @@ use api_types::problem::Problem;
 use base::Context;
 use catalogue::EventRecord;
 use ledger::credit::Account;
-use ledger::journal::Posting;
+use ledger::journal::{Posting, VoidTime};
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::payments::unless_default;
@@ -17,6 +17,7 @@ pub struct PaidOrder {
     pub order: Order,
     /// Empty until the order is paid.
     pub postings: Vec<Posting>,
+    pub void_times: Vec<VoidTime>,
     /// See [`ledger::Ledger::frozen_credit`]. `None` if the order has granted no credit.
     pub frozen_credit: Option<(Account, Money)>,
     /// The payment provider's id of the payment; empty without one.
@@ -47,6 +48,7 @@ pub fn order(context: &Context, id: OrderId) -> Result<Option<PaidOrder>, Proble
         let reference = online.and_then(|payment| payment.reference.payment_id());
         Some(PaidOrder {
             postings: ledger.postings(&order).into_owned(),
+            void_times: ledger.void_times_of(id).to_vec(),
             frozen_credit: ledger.granted_to(&order).map(|it| (it, ledger.frozen_credit(&order))),
             reference: reference.unwrap_or_default().to_owned(),
             payment_account: online.and_then(|payment| unless_default(payment.provider_account())),
