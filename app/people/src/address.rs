@@ -117,6 +117,11 @@ impl Address {
                 (name.replace('-', "."), "yandex.ru")
             }
             "me.com" | "mac.com" => (name.to_owned(), "icloud.com"),
+            // Only Yahoo's disposable addresses have a hyphen: `base-keyword@`.
+            domain if is_of_yahoo(domain) => {
+                let base = name.split('-').next().filter(|it| !it.is_empty());
+                (base.unwrap_or(name).to_owned(), domain)
+            }
             domain => (name.to_owned(), domain),
         };
         let domain = domain.to_owned();
@@ -132,6 +137,13 @@ impl Address {
         let (domain, _) = idna::domain_to_unicode(&self.domain);
         format!("{}@{domain}", self.local)
     }
+}
+
+/// Yahoo has domains in many countries. That in Japan belongs to another company, with other rules.
+fn is_of_yahoo(domain: &str) -> bool {
+    let labels = Vec::from_iter(domain.split('.'));
+    let has_name = matches!(labels[..], ["yahoo", _] | ["yahoo", "co" | "com", _]);
+    has_name && domain != "yahoo.co.jp" || ["myyahoo.com", "ymail.com", "rocketmail.com"].contains(&domain)
 }
 
 impl fmt::Display for Address {

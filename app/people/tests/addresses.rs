@@ -135,6 +135,10 @@ fn a_mailbox_ignores_tags_and_what_its_provider_ignores() {
         ("ann-lee@ya.ru", "ann.lee@yandex.ru"),
         ("ann.lee@mac.com", "ann.lee@icloud.com"),
         ("ann-lee@gmx.de", "ann-lee@gmx.de"),
+        ("ann.lee-shop-2@yahoo.com", "ann.lee@yahoo.com"),
+        ("ann-shop@yahoo.co.uk", "ann@yahoo.co.uk"),
+        ("ann-lee@yahoo.co.jp", "ann-lee@yahoo.co.jp"),
+        ("ann-lee@yahoo.example.org", "ann-lee@yahoo.example.org"),
         ("+4930123@fax.example", "+4930123@fax.example"),
     ] {
         let address = Address::parse(text).expect(text);
