@@ -10,7 +10,7 @@ use crate::columns::Column;
 use crate::layout::Layout;
 use crate::mapping::{DateOrder, Mapping};
 use crate::rows::{Kind, Reader, ids_in};
-use crate::values::{date, decimal_point, is_amount, is_booked, is_date, is_out, letters, signed};
+use crate::values::{currency_in, date, decimal_point, is_amount, is_booked, is_date, is_out, letters, signed};
 
 /// The age of the oldest date that counts as plausible, in days.
 const PLAUSIBLE_DAYS: i32 = 730;
@@ -234,7 +234,7 @@ pub(crate) fn unbooked_line<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Opti
     None
 }
 
-/// Whether the known headings of a table leave its directions, its statuses or the order of its dates open.
+/// Whether the known headings of a table leave its directions, statuses, currency or order of dates open.
 pub(crate) fn is_doubtful(layout: &Layout, reader: &Reader<'_>, latest: Option<Date>) -> bool {
     let rows = dated(layout, reader);
     let cells = |at: usize| {
@@ -242,11 +242,14 @@ pub(crate) fn is_doubtful(layout: &Layout, reader: &Reader<'_>, latest: Option<D
         cells.filter(|cell| !cell.is_empty())
     };
     let has_direction = reader.has_direction();
+    let has_currency = reader.header.currency.is_some() || reader.header.best(Column::Currency).is_some();
     let is_open = |at: usize| {
+        let is_code = |it: &str| it.len() == 3 && currency_in(it).is_some();
+        let has_codes = cells(at).next().is_some() && cells(at).all(is_code);
         let is_money = |it| is_amount(it) && decimal_point(it).is_some();
         let is_harmless = cells(at).all(|it| is_date(it) || is_money(it) || Iban::parse(it).is_some())
             || cells(at).any(|it| !ids_in(it).is_empty());
-        !has_direction && !is_harmless || cells(at).any(|it| is_booked(it) == Some(false))
+        !has_direction && !is_harmless || !has_currency && has_codes || cells(at).any(|it| is_booked(it) == Some(false))
     };
     let mut unread = (0..layout.headings.len()).filter(|at| !reader.header.is_known(*at));
     // Under `Info`, banks write any remark.

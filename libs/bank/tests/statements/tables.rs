@@ -85,6 +85,17 @@ fn the_proposal_reads_tables_that_are_refused_without_a_mapping() {
 }
 
 #[test]
+fn currency_codes_under_an_unknown_heading_are_not_ignored() {
+    let own = Iban::parse(OWN).expect("an IBAN");
+    let tables = open("Datum;Omschrijving;Bedrag;Valuta\n12-03-2027;REF;1200,00;SEK\n12-03-2027;Huur;-50,50;SEK");
+    let unmapped = tables.read(reading(&own, None));
+    assert!(matches!(unmapped, Err(StatementError::Unconfirmed)));
+    let proposal = tables.overview(reading(&own, None)).mapping;
+    let statements = tables.read(reading(&own, Some(&proposal))).expect("statements");
+    assert_eq!(statements[0].entries[0].currency, "SEK");
+}
+
+#[test]
 fn references_are_found_in_every_cell_without_a_mapping() {
     for text in [
         "Data;Descrizione;Importo;Altro\n12/03/2027;Bonifico;1200,00;Ada REF\n12/03/2027;Affitto;-50,50;",
