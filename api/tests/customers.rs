@@ -244,6 +244,27 @@ async fn the_owner_of_a_second_mistyped_address_does_not_keep_the_customers_name
     }
 }
 
+#[tokio::test]
+async fn the_owner_of_a_mistyped_address_copies_no_entries_of_the_customer() {
+    let server = TestServer::start().await;
+    let olga = server.token("olga", "organizer").await;
+    let event = event(&server, |it| it["about"]["questions"] = json!([{"kind": "name"}])).await;
+    let want = json!({"event_id": event, "best_available": {"count": 1}, "email": GRETA});
+    let reserved = server.post(ORDERS, &olga, want).await.expect(201);
+    let mistyped = reserved["order_id"].as_str().expect("an id");
+    redirect(&server, &olga, mistyped, RITA).await;
+    let (path, names) = (format!("{ORDERS}/{mistyped}/names"), json!({"names": ["Rita Rosen"]}));
+    assert_eq!(server.patch(&path, &olga, names).await.status, 204);
+
+    let greta = server.sign_in(GRETA).await;
+    let own = server.reserve(&event, &greta, ["A-2-1"]).await;
+    let earlier = json!({"order_id": mistyped, "tickets": [{"place": "A-2-1", "ticket_type": "", "count": 1}]});
+    let copied = server.post(&format!("{own}/entries"), &greta, earlier).await;
+    copied.expect(200);
+    let answers = server.get(&format!("{own}/answers"), &greta).await.expect(200);
+    assert!(!answers.to_string().contains("Rosen"), "{answers}");
+}
+
 /// A restore repeats an erasure in the people's store alone, as this test does.
 #[tokio::test]
 async fn a_corrected_address_that_an_erasure_has_left_is_erased_by_the_next_pass() {

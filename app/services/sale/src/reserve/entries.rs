@@ -1,12 +1,14 @@
 //! Transfer of names, answers and the billing address from a buyer's earlier attempt to a new order.
 //!
 //! The people's store keeps them by buyer and order after the order has ended, so a caller reaches only their own, and
-//! none after an erasure. The ledger forgets the tickets of an ended order, so the request lists them.
+//! none after an erasure. An order that a clerk has opened or readdressed is left out, because its buyer can be the
+//! owner of a mistyped address. The ledger forgets the tickets of an ended order, so the request lists them.
 
 use api_types::problem::{Code, Problem};
 use api_types::reserve::{CopiedEntries, EarlierOrder, TicketTypeWant};
 use base::Context;
 use base::identity::Caller;
+use catalogue::backend::read_people;
 use catalogue::{EventRecord, text};
 use ledger::limits::{SEATS_PER_LEG_MAX, SEATS_PER_ORDER_MAX};
 use ledger::outcome::OrderPhase;
@@ -37,6 +39,15 @@ pub async fn copy(
     let record = context.event(order.event)?;
     let old = tickets(&record, &earlier.tickets)?;
     catch_up_with_people(context).await?;
+    let is_of_clerk = read_people(&*context.backend, |people, _| {
+        let file = people.order_file(buyer, from);
+        people.customer(buyer, from).is_some() || file.is_some_and(|it| !it.mail_to.is_empty())
+    });
+    if is_of_clerk {
+        return Ok(CopiedEntries {
+            answers_left_out: false,
+        });
+    }
     let known = answers_of(context, buyer, from)?;
     let answers_left_out = replace_answers(context, &record, &old, &known, order).await?;
     if record.details.tax.is_some() {
