@@ -205,6 +205,33 @@ async fn only_the_box_office_changes_a_name_after_the_purchase(placement: Placem
 }
 
 #[tokio::test]
+async fn simultaneous_saves_of_a_name_and_an_answer_keep_both() {
+    let server = TestServer::start().await;
+    let event = protected(&server).await;
+    let olga = server.token("olga", "organizer").await;
+    let ann = server.sign_in("ann@example.org").await;
+    let (order, _) = buy(&server, &event, &ann, "A-2-1").await;
+    let (meal, path) = (question(&server, &event, 1).await, format!("{order}/answers"));
+    let names = format!("/api/v1/organizer/orders/{}/names", order_id(&order));
+    // The requests overlap at different steps.
+    for yields in 0..20 {
+        let (name, answer) = (format!("Ann {yields}"), format!("Meal {yields}"));
+        let rename = server.patch(&names, &olga, json!({ "names": [name] }));
+        let choose_meal = async {
+            for _ in 0..yields {
+                tokio::task::yield_now().await;
+            }
+            server.patch(&path, &ann, json!({"tickets": [{&meal: answer}]})).await
+        };
+        let (renamed, chosen) = futures::future::join(rename, choose_meal).await;
+        assert!(renamed.status.is_success() && chosen.status.is_success());
+        let saved = server.get(&path, &ann).await.expect(200)["tickets"][0].take();
+        assert_eq!(saved["name"], name);
+        assert_eq!(saved["answers"][&meal], answer);
+    }
+}
+
+#[tokio::test]
 async fn the_choice_of_a_bank_transfer_locks_the_names() {
     let server = TestServer::start().await;
     let protect = |event: &mut Value| event["about"]["resale_protection"] = json!(true);

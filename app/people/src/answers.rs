@@ -44,9 +44,16 @@ impl People {
         order: OrderId,
         content: &Bytes,
         until: Timestamp,
+        expected: Option<&Bytes>,
     ) -> PeopleOutcome {
         if content.len() > ANSWERS_BYTES_MAX {
             return Err(PeopleRejection::TooLarge);
+        }
+        let present = self.answers(person, order).map(|it| it.content.clone());
+        let present = present.unwrap_or_default();
+        // A repeated command finds its own answers.
+        if expected.is_some_and(|it| *it != present) && *content != present {
+            return Err(PeopleRejection::AnswersChanged);
         }
         let is_new = !self.answers.contains_key(&(person, order));
         if is_new && self.answers.len() >= self.limits.answered_orders {

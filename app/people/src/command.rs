@@ -75,6 +75,8 @@ pub const PENDING_CONSENTS_VERSION: u16 = 8;
 pub const STANDBY_COMPARED_VERSION: u16 = 8;
 /// The cluster version from which on only a person who gains the role organizer is unlocked, not one who keeps it.
 pub(crate) const UNLOCK_ON_GAIN_VERSION: u16 = 8;
+/// The cluster version that introduced the compare-and-set of answers.
+pub const ANSWERS_COMPARED_VERSION: u16 = 8;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PeopleCommand {
@@ -168,6 +170,8 @@ pub enum PeopleCommand {
         answers: Bytes,
         /// When the store deletes them.
         until: Timestamp,
+        /// What has to be stored at present; empty for no answers. `None`: no comparison.
+        expected: Option<Bytes>,
     },
     /// Adds a note of a clerk to an order.
     AddNote {
@@ -430,7 +434,9 @@ impl PeopleCommand {
             Self::EraseCustomer { .. } => CUSTOMERS_ERASED_VERSION,
             Self::EraseExpired { .. } => RETENTION_VERSION,
             Self::RemovePasskey { .. } => PASSKEYS_VERSION,
-            Self::SetAnswers { .. } => ANSWERS_VERSION,
+            Self::SetAnswers { expected, .. } => {
+                newest_version(ANSWERS_VERSION, [(expected.is_some(), ANSWERS_COMPARED_VERSION)])
+            }
             Self::AddPerson { .. }
             | Self::AddNote { .. }
             | Self::RemoveNote { .. }
@@ -591,6 +597,9 @@ pub enum PeopleRejection {
     /// The caller should read the records and try again.
     #[error("another request has changed these bank entries at the same time; try again")]
     BankRecordChanged,
+    /// The caller should read the answers and try again.
+    #[error("the answers were changed at the same time")]
+    AnswersChanged,
     #[error("the person has revoked this consent since they were asked; ask again")]
     ConsentRevoked,
     #[error(

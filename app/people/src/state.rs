@@ -176,7 +176,8 @@ impl People {
                 order,
                 answers,
                 until,
-            } => self.set_answers(*person, *order, answers, *until),
+                expected,
+            } => self.set_answers(*person, *order, answers, *until, expected.as_ref()),
             PeopleCommand::Invite(invitation) => self.invite(version, invitation),
             PeopleCommand::ChangeMember {
                 house,

@@ -15,6 +15,7 @@ fn answer(person: BuyerId, order: u128, text: &'static str, until: u64) -> Peopl
         order: OrderId(order),
         answers: Bytes::from_static(text.as_bytes()),
         until: Timestamp(until),
+        expected: None,
     }
 }
 
@@ -79,7 +80,28 @@ fn answers_that_are_too_large_change_nothing() {
         order: OrderId(1),
         answers: vec![0; ANSWERS_BYTES_MAX + 1].into(),
         until: Timestamp(9_000),
+        expected: None,
     };
     assert_eq!(people.apply(NOW, NEWEST, &large), Err(PeopleRejection::TooLarge));
     assert_eq!(orders(&people, ANN), [0; 0]);
+}
+
+#[test]
+fn answers_replace_only_the_expected_ones() {
+    let replace = |expected: &'static str, text: &'static str| PeopleCommand::SetAnswers {
+        person: ANN,
+        order: OrderId(1),
+        answers: Bytes::from_static(text.as_bytes()),
+        until: Timestamp(9_000),
+        expected: Some(Bytes::from_static(expected.as_bytes())),
+    };
+    let mut people = People::default();
+    for (command, expected) in [
+        (replace("", "Ann"), Ok(PeopleAcceptance::AnswersSaved)),
+        (replace("", "Ann"), Ok(PeopleAcceptance::AnswersSaved)),
+        (replace("", "Ben"), Err(PeopleRejection::AnswersChanged)),
+        (replace("Ann", "Ben"), Ok(PeopleAcceptance::AnswersSaved)),
+    ] {
+        assert_eq!(people.apply(NOW, NEWEST, &command), expected);
+    }
 }

@@ -36,6 +36,7 @@ fn add(cap: &str, id: u128) -> PeopleCommand {
             order,
             answers: TEXT,
             until,
+            expected: None,
         },
         "invoice_addresses" => PeopleCommand::SetInvoiceAddress {
             person,

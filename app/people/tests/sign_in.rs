@@ -465,6 +465,7 @@ fn a_restore_erases_a_buyer_without_a_profile_and_keeps_later_answers() {
         order: ledger::OrderId(1),
         answers: Bytes::from_static(b"Ann Ost"),
         until: Timestamp(START + SESSION_MS),
+        expected: None,
     };
     let mut store = Store::new();
     store.apply(answer.clone()).expect("saved");

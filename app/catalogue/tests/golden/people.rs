@@ -171,6 +171,7 @@ fn commands() -> Vec<PeopleCommand> {
             order: OrderId(12),
             answers: Bytes::from_static(b"answers"),
             until: Timestamp(NOW.0 + 13),
+            expected: None,
         },
         PeopleCommand::AddPerson {
             person: BuyerId(14),

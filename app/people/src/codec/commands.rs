@@ -24,7 +24,7 @@ oneof! { PeopleCommand = people_command::Kind in PeopleCommand {
     SetCustomer { person, order, profile },
     EraseCustomer { person, order },
     RemovePasskey { person, id: passkey },
-    SetAnswers { person, order, answers, until: until_ms },
+    SetAnswers { person, order, answers, until: until_ms, expected },
     AddNote { person, order, note, until: until_ms },
     RemoveNote { person, order, note },
     SetMailTo { person, order, address, until: until_ms },
@@ -152,6 +152,7 @@ numbered! { PeopleRejection = PeopleRejection {
     NotesMax = 30,
     InvoiceAddressChanged = 50,
     BankRecordChanged = 51,
+    AnswersChanged = 52,
     ConsentRevoked = 60,
 }}
 

@@ -249,7 +249,10 @@ generators! {
         roles: v.list(|v| v.random.pick(&StaffRole::ALL)).into_iter().fold(Roles::default(), Roles::with),
         profile: v.content(),
     },
-    SetAnswers => |v| PeopleCommand::SetAnswers { person: v.person(), order: v.order(), answers: v.content(), until: v.time() },
+    SetAnswers => |v| PeopleCommand::SetAnswers {
+        person: v.person(), order: v.order(), answers: v.content(), until: v.time(),
+        expected: v.random.percent(30).then(Default::default),
+    },
     AddNote => |v| PeopleCommand::AddNote {
         person: v.person(),
         order: v.order(),

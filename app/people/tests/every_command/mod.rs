@@ -30,7 +30,7 @@ const COMMANDS_PER_SEQUENCE: usize = 200;
 const RELEASED: u16 = 4;
 
 /// All but `VersionTooLow`, which the proposer returns.
-const REJECTIONS: [&str; 25] = [
+const REJECTIONS: [&str; 26] = [
     "TooManyCodes",
     "CodeWrong",
     "SignInOver",
@@ -55,6 +55,7 @@ const REJECTIONS: [&str; 25] = [
     "NotesMax",
     "InvoiceAddressChanged",
     "BankRecordChanged",
+    "AnswersChanged",
     "ConsentRevoked",
 ];
 

@@ -232,9 +232,10 @@ pub fn people(rejection: PeopleRejection, now: Timestamp) -> Problem {
         PeopleRejection::TooManyInvitations { .. } => Code::TOO_MANY_INVITATIONS,
         PeopleRejection::StandbyClosed => Code::STANDBY_CLOSED,
         PeopleRejection::StandbyOffered => Code::STANDBY_OFFERED,
-        PeopleRejection::StandbyChanged | PeopleRejection::InvoiceAddressChanged | PeopleRejection::ConsentRevoked => {
-            Code::VERSION_CONFLICT
-        }
+        PeopleRejection::StandbyChanged
+        | PeopleRejection::InvoiceAddressChanged
+        | PeopleRejection::AnswersChanged
+        | PeopleRejection::ConsentRevoked => Code::VERSION_CONFLICT,
         PeopleRejection::StandbyMax => Code::STANDBY_MAX,
         PeopleRejection::BankRecordChanged => Code::BANK_ENTRY_CHANGED,
         PeopleRejection::NotesMax => Code::NOTES_MAX,

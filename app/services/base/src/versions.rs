@@ -7,6 +7,9 @@ use api_types::problem::{Code, Problem};
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
+/// Most attempts at a change while other requests change the same record.
+const ATTEMPTS_MAX: usize = 8;
+
 /// The version of values that have no counter: a hash of 48 bits, which every JSON parser keeps exact.
 pub fn of_content(values: &Value) -> u64 {
     let hash = Sha256::digest(values.to_string());
@@ -22,4 +25,18 @@ pub fn require(expected: Option<u64>, present: u64) -> Result<(), Problem> {
     }
     let detail = "the values were changed since they were read; read them again";
     Err(Problem::new(Code::VERSION_CONFLICT, detail))
+}
+
+/// Repeats a change while it fails because of a concurrent one. `attempt` has to read the stored record each time.
+pub async fn retry_on_conflict<T, F>(attempt: impl Fn() -> F) -> Result<T, Problem>
+where
+    F: Future<Output = Result<T, Problem>>,
+{
+    for _ in 1..ATTEMPTS_MAX {
+        match attempt().await {
+            Err(problem) if problem.code() == Code::VERSION_CONFLICT => {}
+            result => return result,
+        }
+    }
+    attempt().await
 }

@@ -13,7 +13,7 @@ use ledger::BuyerId;
 use ledger::orders::Order;
 use sale::events::questions::{id_text, ticket_questions};
 use sale::orders::answers::names::{Seat, check_unlocked, holder_of};
-use sale::orders::answers::stored::{answers_of, save_answers};
+use sale::orders::answers::stored::{answers_of, save_changes};
 use sale::orders::answers::{
     StoredAnswers, answer_question, catch_up_with_people, kind_of, questions_to_answer, seats, view,
 };
@@ -51,8 +51,10 @@ pub async fn change(
     if starts_at.is_some_and(|at| at <= context.backend.now()) {
         return Err(Problem::new(Code::TRANSITION_ILLEGAL, "the event has begun"));
     }
+    let before = shared.answers.clone();
     shared.apply(request)?;
-    save_answers(context, &shared.record, shared.caller, shared.order.id, &shared.answers).await?;
+    let change = [&before, &shared.answers];
+    save_changes(context, &shared.record, shared.caller, shared.order.id, change).await?;
     report_correction(context, shared.order.id).await?;
     shared.view(context)
 }

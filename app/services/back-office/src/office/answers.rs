@@ -16,7 +16,7 @@ use ledger::BuyerId;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use sale::orders::answers::names::{holder_of, of_holders};
-use sale::orders::answers::stored::{answers_of, save_answers};
+use sale::orders::answers::stored::{answers_of, save_changes};
 use sale::orders::answers::{StoredAnswers, apply_answers, catch_up_with_people, open_order, seats, view};
 use sale::orders::corrections::report_correction;
 use sale::orders::find_visible;
@@ -59,8 +59,8 @@ pub async fn change(
 struct Change {
     /// The answers of the order and of each ticket's holder.
     all: StoredAnswers,
-    /// The records that differ from the stored ones.
-    by_holder: BTreeMap<BuyerId, StoredAnswers>,
+    /// The records that change, before and after.
+    by_holder: BTreeMap<BuyerId, [StoredAnswers; 2]>,
     /// Whether the order had no answers before.
     is_first: bool,
 }
@@ -77,9 +77,10 @@ impl Change {
         let mut all = before.clone();
         apply_answers(request, record, order, &mut all)?;
         let mut by_holder = BTreeMap::new();
+        let unchanged = |holder: BuyerId| answers_of(context, holder, order.id).map(|it| [it.clone(), it]);
         if all.of_order() != before.of_order() {
-            let mut own = answers_of(context, order.buyer, order.id)?;
-            own.set_of_order(all.of_order());
+            let mut own = unchanged(order.buyer)?;
+            own[1].set_of_order(all.of_order());
             by_holder.insert(order.buyer, own);
         }
         for (leg, ordinal) in seats(order) {
@@ -90,9 +91,9 @@ impl Change {
             let holder = holder_of(context, order, (leg, ordinal))?;
             let own = match by_holder.entry(holder) {
                 Entry::Occupied(entry) => entry.into_mut(),
-                Entry::Vacant(entry) => entry.insert(answers_of(context, holder, order.id)?),
+                Entry::Vacant(entry) => entry.insert(unchanged(holder)?),
             };
-            own.set((leg, ordinal), answered.cloned().unwrap_or_default());
+            own[1].set((leg, ordinal), answered.cloned().unwrap_or_default());
         }
         Ok(Self {
             all,
@@ -102,8 +103,8 @@ impl Change {
     }
 
     async fn save(&self, context: &Context, record: &EventRecord, order: &Order) -> Result<(), Problem> {
-        for (holder, answers) in &self.by_holder {
-            save_answers(context, record, *holder, order.id, answers).await?;
+        for (holder, change) in &self.by_holder {
+            save_changes(context, record, *holder, order.id, change.each_ref()).await?;
         }
         Ok(())
     }

@@ -16,7 +16,8 @@ use api_types::receipts::Address;
 use api_types::versions::VersionQuery;
 use base::auth::{AuditContext, Task};
 use base::identity::{Caller, Role};
-use base::{Context, rejections, versions};
+use base::versions::{self, retry_on_conflict};
+use base::{Context, rejections};
 use bytes::Bytes;
 use catalogue::EventRecord;
 use catalogue::backend::{SYSTEM, read_people};
@@ -48,9 +49,6 @@ const KEPT_DAYS: u64 = 366;
 const UNPAID_DAYS: u64 = 7;
 
 const REFERENCE_CHARS_MAX: usize = 100;
-
-/// Most attempts to change a billing address while other requests change it concurrently.
-const ATTEMPTS_MAX: usize = 8;
 
 pub fn read_address(address: Address) -> Result<Address, Problem> {
     let id = vat_id::read("vat_id", address.vat_id.as_deref())?;
@@ -201,21 +199,6 @@ async fn replace(
 fn closed() -> Problem {
     let detail = "its time is over, or there is no invoice";
     Problem::new(Code::INVOICE_ADDRESS_CLOSED, detail)
-}
-
-/// Repeats a change of a billing address while it fails because of a concurrent change. `attempt` has to read the
-/// stored address again each time.
-async fn retry_on_conflict<T, F>(attempt: impl Fn() -> F) -> Result<T, Problem>
-where
-    F: Future<Output = Result<T, Problem>>,
-{
-    for _ in 1..ATTEMPTS_MAX {
-        match attempt().await {
-            Err(problem) if problem.code() == Code::VERSION_CONFLICT => {}
-            result => return result,
-        }
-    }
-    attempt().await
 }
 
 /// Cancels an order's invoices and issues replacements with the billing address `address`. Nothing is replaced if the

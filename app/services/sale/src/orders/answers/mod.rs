@@ -29,7 +29,7 @@ use super::corrections::report_correction;
 use super::find::{self, FoundOrder};
 use super::seat_view::type_name;
 use crate::events::questions::{TicketKind, current_answers, id_text, is_asked, question_view, ticket_questions};
-use stored::{answers_of, is_missing, save_answers};
+use stored::{answers_of, is_missing, save_answers, save_changes};
 
 pub(crate) use stored::Answered;
 pub use stored::{GIVEN_NAME, StoredAnswers};
@@ -91,7 +91,7 @@ pub async fn change(
     {
         return Err(Problem::new(Code::ANSWERS_MISSING, "this answer is needed").at(field));
     }
-    save_answers(context, &record, buyer, order.id, &answers).await?;
+    save_changes(context, &record, buyer, order.id, [&before, &answers]).await?;
     // Answers given at the checkout need no fact in the feed, because the facts of the payment follow.
     if order.phase() != OrderPhase::Held || order.is_reservation() {
         report_correction(context, order.id).await?;
@@ -223,9 +223,10 @@ pub async fn save_holder_answers(
     }
     let record = context.event(ticket.section.event)?;
     catch_up_with_people(context).await?;
-    let mut answers = answers_of(context, holder, ticket.order)?;
+    let before = answers_of(context, holder, ticket.order)?;
+    let mut answers = before.clone();
     answers.set((ticket.leg.into(), ticket.ordinal), answered.clone());
-    save_answers(context, &record, holder, ticket.order, &answers).await
+    save_changes(context, &record, holder, ticket.order, [&before, &answers]).await
 }
 
 /// Moves names and answers along with their tickets after a change of seats.
@@ -267,7 +268,7 @@ pub async fn move_answers(context: &Context, record: &EventRecord, order: OrderI
             }
         }
         if answers != before {
-            save_answers(context, record, holder, order.id, &answers).await?;
+            save_changes(context, record, holder, order.id, [&before, &answers]).await?;
         }
     }
     Ok(())

@@ -17,7 +17,7 @@ use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::{BuyerId, OrderId};
 
-use super::stored::{StoredAnswers, answers_of, save_answers};
+use super::stored::{StoredAnswers, answers_of, save_changes};
 use super::{ANSWER_CHARS_MAX, catch_up_with_people, open_order, seats};
 use crate::events::questions::id_text;
 use crate::orders::corrections::report_correction;
@@ -128,11 +128,12 @@ pub async fn write(
         by_holder.entry(holder).or_default().push((seat, name));
     }
     for (holder, named) in by_holder {
-        let mut answers = answers_of(context, holder, order.id)?;
+        let before = answers_of(context, holder, order.id)?;
+        let mut answers = before.clone();
         for (seat, name) in named {
             answers.set_name(record, seat, name);
         }
-        save_answers(context, record, holder, order.id, &answers).await?;
+        save_changes(context, record, holder, order.id, [&before, &answers]).await?;
     }
     Ok(())
 }

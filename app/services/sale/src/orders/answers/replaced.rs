@@ -7,7 +7,7 @@ use ledger::orders::Order;
 use ledger::{OrderId, SeatNo, SectionNo};
 
 use super::names::Seat;
-use super::stored::{Answered, StoredAnswers, answers_of, save_answers};
+use super::stored::{Answered, StoredAnswers, answers_of, save_changes};
 use super::{answer_question, catch_up_with_people, order_questions, seats};
 use crate::orders::find::{FoundOrder, wait_until_held};
 
@@ -61,8 +61,9 @@ pub(crate) async fn replace_answers(
     order: &Order,
 ) -> Result<bool, Problem> {
     let answers = matched(record, old, known, order);
-    if !answers.is_empty() && answers != answers_of(context, order.buyer, order.id)? {
-        save_answers(context, record, order.buyer, order.id, &answers).await?;
+    let before = answers_of(context, order.buyer, order.id)?;
+    if !answers.is_empty() && answers != before {
+        save_changes(context, record, order.buyer, order.id, [&before, &answers]).await?;
     }
     Ok(answers.count() < known.count())
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use api_types::problem::{Code, Problem};
 use base::Context;
+use base::versions::retry_on_conflict;
 use bytes::Bytes;
 use catalogue::backend::read_people;
 use catalogue::{EventRecord, Question, QuestionKind};
@@ -12,8 +13,8 @@ use people::PeopleCommand;
 use people::secrets::Purpose;
 use serde::{Deserialize, Serialize};
 
-use super::kept_until;
 use super::names::Seat;
+use super::{catch_up_with_people, kept_until};
 use crate::events::questions::id_text;
 
 /// The key under which a name that the box office has entered is stored among a ticket's answers. All other keys are
@@ -59,6 +60,16 @@ impl StoredAnswers {
         } else {
             self.0.insert(key, answered);
         };
+    }
+
+    /// Makes the changes that lead from `before` to `after`, and keeps all other answers.
+    fn apply_changes(&mut self, [before, after]: [&Self; 2]) {
+        for key in before.0.keys().chain(after.0.keys()) {
+            let [old, new, mut present] = [before, after, &*self].map(|it| it.0.get(key).cloned().unwrap_or_default());
+            present.retain(|id, _| new.contains_key(id) || !old.contains_key(id));
+            present.extend(new.into_iter().filter(|(id, answer)| old.get(id) != Some(answer)));
+            self.replace(key.clone(), present);
+        }
     }
 
     /// The answers of all tickets that have any, without the answers for the whole order.
@@ -129,7 +140,7 @@ pub(crate) fn is_missing(question: &Question, answered: Option<&Answered>) -> bo
     !question.is_optional && answer.is_none()
 }
 
-/// Replaces what a person has answered for the tickets of an order.
+/// Stores the first answers of a new order. Later ones go through [`save_changes`].
 pub async fn save_answers(
     context: &Context,
     record: &EventRecord,
@@ -137,11 +148,45 @@ pub async fn save_answers(
     order: OrderId,
     answers: &StoredAnswers,
 ) -> Result<(), Problem> {
+    store(context, record, person, order, answers, None).await
+}
+
+/// Stores the difference between the answers that a request has read and those that it has made of them. What other
+/// requests have saved meanwhile stays.
+pub async fn save_changes(
+    context: &Context,
+    record: &EventRecord,
+    person: BuyerId,
+    order: OrderId,
+    change: [&StoredAnswers; 2],
+) -> Result<(), Problem> {
+    let saved = retry_on_conflict(|| async {
+        catch_up_with_people(context).await?;
+        let sealed = sealed_answers(context, person, order);
+        let present = sealed.as_ref().map(|it| open_answers(context, it));
+        let mut answers = present.transpose()?.unwrap_or_default();
+        answers.apply_changes(change);
+        let can_compare = context.backend.version() >= people::ANSWERS_COMPARED_VERSION;
+        let expected = can_compare.then(|| sealed.unwrap_or_default());
+        store(context, record, person, order, &answers, expected).await
+    });
+    Box::pin(saved).await
+}
+
+async fn store(
+    context: &Context,
+    record: &EventRecord,
+    person: BuyerId,
+    order: OrderId,
+    answers: &StoredAnswers,
+    expected: Option<Bytes>,
+) -> Result<(), Problem> {
     let command = PeopleCommand::SetAnswers {
         person,
         order,
         answers: seal_answers(context, answers),
         until: kept_until(record, context.backend.now()),
+        expected,
     };
     context.store_for(record.plan.event, None, command).await.map(drop)
 }
@@ -174,8 +219,12 @@ pub fn open_answers(context: &Context, sealed: &[u8]) -> Result<StoredAnswers, P
 /// # Errors
 /// The answers cannot be decrypted, see [`open_answers`].
 pub fn answers_of(context: &Context, buyer: BuyerId, order: OrderId) -> Result<StoredAnswers, Problem> {
-    let sealed = read_people(&*context.backend, |people, _| {
-        people.answers(buyer, order).map(|answers| answers.content.clone())
-    });
+    let sealed = sealed_answers(context, buyer, order);
     sealed.map_or(Ok(StoredAnswers::default()), |sealed| open_answers(context, &sealed))
+}
+
+fn sealed_answers(context: &Context, buyer: BuyerId, order: OrderId) -> Option<Bytes> {
+    read_people(&*context.backend, |people, _| {
+        people.answers(buyer, order).map(|answers| answers.content.clone())
+    })
 }
