@@ -240,7 +240,10 @@ async fn the_choice_of_a_bank_transfer_locks_the_names() {
     let order = server.reserve(&event, &ann, ["A-2-1"]).await;
     let (name, path) = (question(&server, &event, 0).await, format!("{order}/answers"));
     let rename = async |to: &str| server.patch(&path, &ann, json!({"tickets": [{&name: to}]})).await;
+    rename("").await.expect(200);
     rename("Ann Ost").await.expect(200);
+    // A simultaneous payment may have checked the name.
+    rename("").await.refused(422, "FIELD_INVALID");
     choose(&server, &order, &ann).await.expect(200);
     rename("Zoe Buyer").await.refused(409, "NAME_LOCKED");
     let erased = server.delete("/api/v1/me", &ann).await;

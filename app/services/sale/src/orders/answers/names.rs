@@ -40,23 +40,32 @@ pub fn are_locked(record: &EventRecord, order: &Order) -> bool {
 /// Checks a change of answers by a buyer or a holder. `seats` are those of the request's entries.
 ///
 /// # Errors
-/// `NAME_LOCKED` if it changes, adds or removes a locked name.
+/// `NAME_LOCKED` if it changes, adds or removes a locked name. Before that, a name at a protected event can be replaced
+/// but not removed, because a simultaneous payment may already have checked it.
 pub fn check_unlocked(
     record: &EventRecord,
     order: &Order,
     seats: impl IntoIterator<Item = Seat>,
     [before, after]: [&StoredAnswers; 2],
 ) -> Result<(), Problem> {
-    if !are_locked(record, order) {
+    if !record.details.has_resale_protection {
         return Ok(());
     }
-    let differs = |(leg, at): Seat| before.name(record, leg, at) != after.name(record, leg, at);
-    let Some(at) = seats.into_iter().position(differs) else {
+    let is_locked = are_locked(record, order);
+    let is_refused = |(leg, at): Seat| {
+        let name = after.name(record, leg, at);
+        name != before.name(record, leg, at) && (is_locked || name.is_none())
+    };
+    let Some(at) = seats.into_iter().position(is_refused) else {
         return Ok(());
     };
     let id = record.name_questions().next().map(id_text);
-    let problem = Problem::new(Code::NAME_LOCKED, "ask the box office to change the name");
-    Err(problem.at(format!("tickets[{at}].{}", id.unwrap_or_default())))
+    let field = format!("tickets[{at}].{}", id.unwrap_or_default());
+    Err(if is_locked {
+        Problem::new(Code::NAME_LOCKED, "ask the box office to change the name").at(field)
+    } else {
+        Problem::field(field, "a name; it can be replaced, but not removed")
+    })
 }
 
 /// Whether a ticket without a name is admitted under the name in its holder's profile. People can rename their own

@@ -60,12 +60,19 @@ pub(crate) async fn replace_answers(
     known: &StoredAnswers,
     order: &Order,
 ) -> Result<bool, Problem> {
-    let answers = matched(record, old, known, order);
+    let mut answers = matched(record, old, known, order);
+    let is_left_out = answers.count() < known.count();
     let before = answers_of(context, order.buyer, order.id)?;
     if !answers.is_empty() && answers != before {
+        // At a protected event no name is removed, as in `names::check_unlocked`.
+        for (leg, at) in seats(order).filter(|_| record.details.has_resale_protection) {
+            if let (Some(name), None) = (before.name(record, leg, at), answers.name(record, leg, at)) {
+                answers.set_name(record, (leg, at), &name);
+            }
+        }
         save_changes(context, record, order.buyer, order.id, [&before, &answers]).await?;
     }
-    Ok(answers.count() < known.count())
+    Ok(is_left_out)
 }
 
 /// A seat that stays keeps its answers. Among the other tickets, the second one of a product and a type gets the
