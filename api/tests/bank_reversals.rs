@@ -507,6 +507,26 @@ async fn a_reversal_blocks_an_unsent_file_until_its_transfer_is_removed() {
 }
 
 #[tokio::test]
+async fn a_transfer_stays_in_its_file_if_the_debit_that_has_held_it_was_unrelated() {
+    let office = Office::open().await;
+    let (server, olga) = (&office.server, &office.olga);
+    let order = office.paid(1).await;
+    office.refund(&order.0).await;
+    let file = office.create_file().await.expect(201);
+    let id = file["file_id"].as_str().expect("an id");
+    let path = format!("/api/v1/organizer/bank/files/{id}");
+    office.import(&table(&[("-20", &order.1)])).await;
+    server.get(&path, olga).await.refused(409, "PAYMENT_SUSPENDED");
+    let held = office.bank().await["transfers"][0].take();
+    assert!(held["order_id"] == order.0 && held["entry_id"].is_null(), "{held}");
+
+    office.decide("reversal", action("dismiss")).await;
+    assert_eq!(office.bank().await["transfers"], json!([]));
+    let xml = server.get(&path, olga).await.bytes;
+    assert_eq!(String::from_utf8_lossy(&xml).matches("<InstdAmt").count(), 1);
+}
+
+#[tokio::test]
 async fn a_reversal_withdraws_the_credit_of_its_payment_which_is_owed_when_it_is_paid_again() {
     let office = Office::open().await;
     let (server, olga) = (&office.server, &office.olga);

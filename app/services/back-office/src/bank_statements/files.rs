@@ -3,8 +3,8 @@
 //! A refund enters a file only after the ledger has accepted its payout, so no counter and no other file can pay it
 //! again. The transfer is stored before that, so an interruption cannot lose it. A transfer that a bank would refuse is
 //! held back before its payout, and so stays a debt. A file stays listed until it is sent. If a debit puts the money of
-//! one of its transfers in doubt, it cannot be downloaded until the debit is cleared up or a clerk has removed that
-//! transfer. Nothing else changes it.
+//! one of its transfers in doubt, it cannot be downloaded until a clerk has decided about the debit, and after a
+//! reversal has removed that transfer. Nothing else changes it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,7 +20,7 @@ use futures::future::join_all;
 use ledger::command::PayOut;
 use ledger::journal::PostingKind;
 use ledger::office::OfficeWay;
-use ledger::{Money, Timestamp};
+use ledger::{Money, OrderId, Timestamp};
 use people::limits::BANK_RECORDS_PER_COMMAND_MAX;
 use sale::orders::find_visible;
 use sale::outflows::payout_files;
@@ -28,7 +28,7 @@ use sale::outflows::payout_files;
 use super::debtor::Debtor;
 use super::lines::transfer_mark;
 use super::notices;
-use super::records::{Books, EURO, Entry, Record, Transfer, unknown};
+use super::records::{Books, EURO, Entry, Record, Stage, Transfer, unknown};
 use super::unconfirmed;
 use crate::batch::TimeBudget;
 use crate::office::{debts, payout};
@@ -81,8 +81,19 @@ pub(super) fn request_id(transfer: &Record<Transfer>) -> u64 {
     (transfer.id as u64).max(1)
 }
 
-/// Whether a debit has taken back the money of a transfer's order, or may have. For debits of release 0.5, only the
-/// claim records that.
+/// Whether the ledger has the payout of a transfer.
+fn is_recorded(books: &Books, transfer: &Record<Transfer>) -> Result<bool, Problem> {
+    let Some(order) = transfer.order.filter(|_| transfer.content.is_debt) else {
+        return Ok(false);
+    };
+    books.context.read(order.home(), |ledger, _| {
+        let posted = ledger.postings_of_request(order, request_id(transfer));
+        posted.net(PostingKind::Payout) != 0
+    })
+}
+
+/// Whether a debit has taken back the money of a transfer's order, or may have. For debits of release 0.5 and dismissed
+/// ones, only the claim records that. These hold no recorded payout, which no list of debts would show again.
 fn has_debit(books: &Books, transfer: &Record<Transfer>) -> Result<bool, Problem> {
     let Some(order) = transfer.order else {
         return Ok(false);
@@ -90,22 +101,32 @@ fn has_debit(books: &Books, transfer: &Record<Transfer>) -> Result<bool, Problem
     let is_in_ledger = books.context.read(order.home(), |ledger, _| {
         ledger.is_suspended(order) || ledger.is_disputed(order)
     })?;
-    Ok(is_in_ledger || books.claim(order)?.content.has_debit)
+    Ok(is_in_ledger || books.claim(order)?.content.has_debit && !is_recorded(books, transfer)?)
 }
 
-/// The IBANs that have a debit in the list.
-struct Debited<'a>(BTreeSet<&'a str>);
+/// The IBANs that have a debit in the list, and the orders of undecided debits.
+struct Debited<'a> {
+    ibans: BTreeSet<&'a str>,
+    orders: BTreeSet<OrderId>,
+}
 
 impl<'a> Debited<'a> {
     /// `entries` are the open ones.
     fn of(entries: &'a [Record<Entry>]) -> Self {
         let debits = entries.iter().filter(|it| it.content.reason == BankReason::Reversal);
-        Self(debits.map(|it| it.party.iban.as_str()).collect())
+        Self {
+            ibans: debits.clone().map(|it| it.party.iban.as_str()).collect(),
+            orders: debits
+                .filter(|it| it.content.stage == Some(Stage::Open))
+                .filter_map(|it| it.order)
+                .collect(),
+        }
     }
 
     /// Whether the house may no longer have the money of a transfer.
     fn holds(&self, books: &Books, transfer: &Record<Transfer>) -> Result<bool, Problem> {
-        Ok(self.0.contains(transfer.party.iban.as_str()) || has_debit(books, transfer)?)
+        let is_named = transfer.order.is_some_and(|it| self.orders.contains(&it));
+        Ok(is_named || self.ibans.contains(transfer.party.iban.as_str()) || has_debit(books, transfer)?)
     }
 }
 
@@ -151,12 +172,11 @@ pub(super) fn can_dismiss(books: &Books, transfer: &Record<Transfer>) -> Result<
     let Some(order) = transfer.order.filter(|_| transfer.content.is_debt) else {
         return Ok(true);
     };
-    let is_recorded = books.context.read(order.home(), |ledger, _| {
-        let posted = ledger.postings_of_request(order, request_id(transfer));
-        posted.net(PostingKind::Payout) != 0
-    })?;
+    let is_reversed = books
+        .context
+        .read(order.home(), |ledger, _| ledger.is_disputed(order))?;
     let is_refused = Debtor::of(books).is_ok_and(|it| obstacle(&it, transfer).is_some());
-    Ok(!is_recorded || is_refused || has_debit(books, transfer)?)
+    Ok(is_reversed || is_refused || !is_recorded(books, transfer)?)
 }
 
 fn euros(amount: Money) -> Price {
