@@ -101,6 +101,21 @@ async fn without_the_provider_tickets_are_voided_and_no_value_leaves() {
 }
 
 #[tokio::test]
+async fn a_payment_that_the_account_lacks_is_refunded_only_after_a_listed_replacement() {
+    let dates = Dates::new(TestServer::start().await).await;
+    let server = &dates.server;
+    let order = catalogue::text::parse_order(&dates.order).expect("an id");
+    *server.gateway.is_replaced.lock().expect("no panics") = true;
+    let mut accounts = server.context.accounts.clone();
+    accounts.removed.push("acct_former".to_owned());
+    let config = server.context.config.clone();
+    let replaced = base::Context::new(server.backend.clone(), config, accounts).expect("good keys");
+    for (context, expected) in [(&server.context, false), (&replaced, true)] {
+        assert_eq!(::sale::outflows::may_refund(context)(order).await, expected);
+    }
+}
+
+#[tokio::test]
 async fn a_debt_with_a_disputed_origin_is_closed_only_with_a_confirmation() {
     let dates = Dates::new(TestServer::start().await).await;
     let (server, olga) = (&dates.server, &dates.olga);

@@ -38,6 +38,17 @@ pub struct PaymentReading {
     pub disputes: Vec<Dispute>,
     /// The captured amount, less live refunds and what banks have taken.
     pub left: Money,
+    /// Whether the provider has answered that the account has no such payment. The other fields then say nothing.
+    pub is_absent: bool,
+}
+
+impl PaymentReading {
+    pub fn absent() -> Self {
+        Self {
+            is_absent: true,
+            ..Self::default()
+        }
+    }
 }
 
 /// One refund of a sold order, from a provider that cannot be asked.

@@ -176,7 +176,7 @@ impl Worker<'_> {
     /// looked for first.
     pub(crate) async fn return_payment(self, call: &PaymentCall) -> GatewayAnswer {
         let reading = self.gateway.read_payment(&call.order, &call.reference);
-        let Ok(reading) = reading.await else {
+        let Some(reading) = reading.await.ok().filter(|it| !it.is_absent) else {
             return GatewayAnswer::Unknown;
         };
         match reading.refunds.iter().find(|it| it.key == call.key) {

@@ -241,6 +241,17 @@ impl Accounts {
         is_recorded || self.removed.iter().any(|it| it == name)
     }
 
+    /// Whether `payments.removed_accounts` lists a former provider or account id, and not only names of accounts.
+    pub fn has_replaced(&self) -> bool {
+        let view = self.view();
+        let is_name = |name: &String| {
+            view.recorded
+                .iter()
+                .any(|it| it.name == *name || it.settings.name == *name)
+        };
+        !self.removed.iter().all(is_name)
+    }
+
     /// Returns the gateway of the account that the payment with this reference belongs to.
     ///
     /// # Errors

@@ -176,6 +176,7 @@ impl Payment {
             refunds: refunds.map(Refund::describe).collect(),
             disputes: self.describe_disputes(),
             left: Money(self.balance()),
+            is_absent: false,
         }
     }
 }

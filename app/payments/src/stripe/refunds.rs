@@ -63,14 +63,19 @@ impl Stripe {
         }
         match self.retrieve(call).await {
             LookUp::Found(payment) => payment.result_of(PaymentStep::Refund).unwrap_or(refused),
-            LookUp::Absent | LookUp::Unknown => GatewayAnswer::Unknown,
+            LookUp::Absent => refused,
+            LookUp::Unknown => GatewayAnswer::Unknown,
         }
     }
 
     /// The charge's `amount_refunded` is not used, because Stripe does not document which refunds it counts.
     pub(super) async fn read_all(&self, reference: &str) -> Result<PaymentReading, String> {
         let (refunds, intent) = join(self.refunds_of(reference), self.retrieve_intent(reference)).await;
-        let (refunds, (status, intent)) = (refunds?, intent.ok_or("no answer")?);
+        let (status, intent) = intent.ok_or("no answer")?;
+        if status == 404 && intent["error"]["code"] == "resource_missing" {
+            return Ok(PaymentReading::absent());
+        }
+        let refunds = refunds?;
         let payment = read_listed(&intent).filter(|_| status == 200);
         let mut payment = payment.ok_or_else(|| format!("status {status}: {}", reason_of(&intent)))?;
         let has_bounced = !payment.disputes.is_empty();
@@ -88,6 +93,7 @@ impl Stripe {
                 payment.captured.saturating_sub(payment.disputed)
             },
             disputes: payment.disputes,
+            is_absent: false,
         })
     }
 

@@ -279,6 +279,14 @@ async fn a_refused_refund_of_all_that_is_left_is_explained_by_its_payment() {
         assert_eq!(gateway(&url).refund(&whole).await, expected, "{code}");
         check_requests(code, &[RETURN, RETRIEVE], &seen.lock().unwrap());
     }
+    // The payment belongs to a former account.
+    let missing = error("invalid_request_error", "resource_missing");
+    let (url, _) = server(vec![(RETURN, 400, missing.clone()), (RETRIEVE, 404, missing)]).await;
+    let whole = PaymentCall {
+        amount: Money::ZERO,
+        ..call("pi_1", false)
+    };
+    assert_eq!(gateway(&url).refund(&whole).await, refused("resource_missing"));
 }
 
 #[tokio::test]

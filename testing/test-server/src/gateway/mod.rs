@@ -33,6 +33,8 @@ pub struct ScriptedGateway {
     pub lists_at: Mutex<Option<Timestamp>>,
     /// The provider is unreachable.
     pub down: Mutex<bool>,
+    /// The keys are those of another account, so every payment is read as absent.
+    pub is_replaced: Mutex<bool>,
     /// Answers to the next refund calls, the last one first. Other calls make their refund, or complete it if it is
     /// pending.
     pub refunds: Mutex<Vec<GatewayAnswer>>,
@@ -182,6 +184,8 @@ impl PaymentGateway for ScriptedGateway {
         let reading = payments.get(reference).map(Payment::reading);
         ready(if *self.down.lock().expect("no panics") {
             Err("it is down".to_owned())
+        } else if *self.is_replaced.lock().expect("no panics") {
+            Ok(PaymentReading::absent())
         } else {
             Ok(reading.unwrap_or_default())
         })

@@ -24,6 +24,7 @@ impl Transport for TwoPages {
         };
         let answer = match request.path {
             path if path.starts_with("/v1/payment_intents/pi_1") => (200, intent("succeeded")),
+            path if path.contains("pi_former") => (404, error("invalid_request_error", "resource_missing")),
             path if !path.contains("starting_after=re_4") => {
                 (200, page(&[("requires_action", 5), ("canceled", 4)], true))
             }
@@ -37,15 +38,15 @@ impl Transport for TwoPages {
     }
 }
 
-async fn read_with(status: u16) -> Result<PaymentReading, String> {
+async fn read_with(status: u16, payment: &str) -> Result<PaymentReading, String> {
     let gateway = crate::stripe::connect(&standin::settings(), Box::new(TwoPages(status)));
     let gateway = gateway.unwrap_or_else(|error| panic!("{error}"));
-    gateway.read_payment(THIS_ORDER, "pi_1").await
+    gateway.read_payment(THIS_ORDER, payment).await
 }
 
 #[tokio::test]
 async fn all_pages_are_read_and_only_failed_refunds_leave_their_money() {
-    let reading = read_with(200).await.expect("a reading");
+    let reading = read_with(200, "pi_1").await.expect("a reading");
     let refunds = reading.refunds.iter().map(|it| (it.amount.0, it.status));
     let expected = [(100, Succeeded), (20, Pending), (3, Failed), (4, Failed), (5, Pending)];
     assert_eq!(refunds.collect::<Vec<_>>(), expected);
@@ -55,6 +56,11 @@ async fn all_pages_are_read_and_only_failed_refunds_leave_their_money() {
 #[tokio::test]
 async fn a_missing_page_fails_the_read() {
     for status in [403, 500] {
-        assert!(read_with(status).await.is_err(), "{status}");
+        assert!(read_with(status, "pi_1").await.is_err(), "{status}");
     }
+}
+
+#[tokio::test]
+async fn a_payment_of_another_account_is_absent() {
+    assert_eq!(read_with(200, "pi_former").await, Ok(PaymentReading::absent()));
 }

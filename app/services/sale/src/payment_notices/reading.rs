@@ -179,9 +179,19 @@ fn report_of(order: OrderId, payment: &PaymentRef) -> RecordRefunds {
     }
 }
 
-async fn ask(account: &Account, order: OrderId, reference: &PaymentRef) -> Result<PaymentReading, Problem> {
+/// A payment is absent only if the operator has replaced an account. Wrong keys must not hide its refunds.
+async fn ask(
+    context: &Context,
+    account: &Account,
+    order: OrderId,
+    reference: &PaymentRef,
+) -> Result<PaymentReading, Problem> {
     let id = text::id(order.0);
     let reading = account.gateway.read_payment(&id, reference).await;
+    if reading.as_ref().is_ok_and(|it| it.is_absent) && !context.accounts.has_replaced() {
+        let detail = "the account has no such payment; check its keys, or list the former id in `removed_accounts`";
+        return Err(Problem::new(Code::NOT_READY, detail));
+    }
     reading.map_err(|why| {
         tracing::warn!(%order, payment = %reference, why, "a payment cannot be read");
         let detail = "the payment provider does not answer; try again later";
@@ -209,7 +219,10 @@ pub(super) async fn read_sale(
         Some((named, payment.reference.clone(), known))
     })?;
     let (named, payment, known) = sale.ok_or_else(send_again)?;
-    let mut reading = ask(account, order, reference).await?;
+    let mut reading = ask(context, account, order, reference).await?;
+    if reading.is_absent {
+        return record_in(context, report_of(order, &payment)).await;
+    }
     for bounce in reading.disputes.iter_mut().filter(|it| *reference == *it.id) {
         bounce.id = payment.to_string();
     }
@@ -310,7 +323,7 @@ async fn read_return(
         let mut attempts = numbers.filter_map(|number| ledger.attempt(order, number));
         attempts.find(|it| it.reference.is_same_payment(reference)).cloned()
     })?;
-    let reading = ask(account, order, reference).await?;
+    let reading = ask(context, account, order, reference).await?;
     let mut refunds = reading.refunds.iter();
     let failed = refunds.rfind(|it| it.status == RefundStatus::Failed);
     let Some(failed) = failed.filter(|_| reading.left.is_positive()) else {
