@@ -213,6 +213,55 @@ async fn a_refund_in_the_dashboard_withdraws_the_credit_of_two_exchanges_before_
     assert_eq!(credit().await, json!([]));
 }
 
+/// The credit of one of two tickets is spent, and the buyer's whole balance is frozen by another order's chargeback.
+#[tokio::test]
+async fn frozen_credit_of_another_order_does_not_replace_spent_credit() {
+    for is_exchanged in [false, true] {
+        let mut dates = Dates::new(TestServer::start().await).await;
+        let date = event(&dates.server, for_credit).await;
+        if !is_exchanged {
+            let (path, _) = dates.server.buy(&date, &dates.ann, ["A-1-2", "A-1-3"]).await;
+            dates.order = test_server::order_id(&path);
+        }
+        let (server, ann, olga) = (&dates.server, &dates.ann, &dates.olga);
+        let credited = if is_exchanged {
+            order_id(dates.seat(&dates.order, &date, &["A-1-2"]).await, 200)
+        } else {
+            dates.order.clone()
+        };
+        let give_back = async |ticket: Value| {
+            let back = json!({"ticket_ids": [ticket], "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
+            server.post("/api/v1/returns", ann, back).await.expect(202);
+        };
+        give_back(json!(dates.tickets_of(&credited).await[0])).await;
+        let next = server.reserve(&date, ann, ["A-2-1"]).await;
+        for (action, request) in [("credit", json!({"spend": true})), ("pay", json!({}))] {
+            server.post(&format!("{next}/{action}"), ann, request).await.expect(200);
+        }
+        let (other, tickets) = server.buy(&date, ann, ["A-2-2"]).await;
+        let other = test_server::order_id(&other);
+        give_back(json!(tickets[0])).await;
+        server.charge_back(&other, 5_000).await;
+
+        let path = format!("/api/v1/orders/{credited}/refund");
+        let request = |action: &str| json!({"credit": {"action": action, "amount": {"amount": 5_000}}});
+        let history = dates.get(&format!("organizer/orders/{credited}/history")).await;
+        assert_eq!(history["refund_limits"]["pay_out_credit"]["amount"], 0);
+        let paid_out = server.keyed(&path, olga, "pay-out", request("pay_out")).await;
+        assert_eq!(paid_out.json()["error"], "AMOUNT_TOO_HIGH");
+
+        // The refund takes the money of the valid ticket, and leaves the balance alone.
+        dates.refund_in_dashboard(5_000).await;
+        if !is_exchanged {
+            let withdrawn = server.keyed(&path, olga, "withdraw", request("withdraw")).await;
+            assert_eq!(withdrawn.json()["error"], "AMOUNT_TOO_HIGH");
+        }
+        server.win_dispute(&other).await;
+        let left = server.get("/api/v1/credit", ann).await.expect(200);
+        assert_eq!(left["credit"][0]["balance"]["amount"], 5_000);
+    }
+}
+
 #[tokio::test]
 async fn a_refund_in_the_dashboard_withdraws_credit_that_has_moved_to_another_shard() {
     let dates = Dates::new(Placement::SeveralShards.server().await).await;

@@ -144,9 +144,11 @@ export class Model {
     return this.state.credit[customer] ?? 0;
   }
 
-  /** The balance without frozen credit. */
-  spendable(customer) {
-    return Math.max(this.balance(customer) - sum(this.state.orders.filter((order) => order.customer === customer), frozenOf), 0);
+  /** The balance without frozen credit. That of the purchase to which the order `own` belongs is not subtracted. */
+  spendable(customer, own) {
+    const purchaseOf = (order) => order && (order.origins?.at(-1) ?? order.id);
+    const others = this.state.orders.filter((order) => order.customer === customer && purchaseOf(order) !== purchaseOf(own));
+    return Math.max(this.balance(customer) - sum(others, frozenOf), 0);
   }
 
   /** The orders that were exchanged for this one, also in several steps. */
@@ -377,7 +379,7 @@ export class Model {
   #coverableOf(order) {
     const { left, kept } = order.own;
     const fees = Math.min(kept, feesOf(order));
-    const unspent = Math.min(kept - fees, this.balance(order.customer));
+    const unspent = Math.min(kept - fees, this.spendable(order.customer, order));
     return [ownOwedOf(order), unspent, left, kept - fees - unspent, order.paidOut, fees];
   }
 

@@ -44,10 +44,10 @@ export async function refundAmount(season) {
   return [order];
 }
 
-const creditLeft = ({ model }, order) => Math.min(order.granted, model.balance(order.customer));
+const creditLeft = ({ model }, order) => Math.min(order.granted, model.spendable(order.customer, order));
 
 export async function payOutCredit(season) {
-  const max = (order) => (isDisputed(order) ? 0 : Math.min(creditLeft(season, order), keptOf(order)));
+  const max = (order) => (isDisputed(order) ? 0 : Math.min(order.granted, season.model.spendable(order.customer), keptOf(order)));
   const order = season.pickOrder((order) => max(order) > 0);
   const amount = season.random.upTo(max(order));
   season.model.payOutCredit(order, amount, await refund(season, order, { credit: { action: "pay_out", amount: euros(amount) } }));

@@ -96,6 +96,9 @@ impl CarriedLoss {
 ///
 /// Example: the new order received €100 for two tickets of €50, and one ticket was then returned for store credit. So
 /// €50 are `held` and €50 are `credited`.
+///
+/// A report of refunds can also have an entry for its own order. Its `credited` limits the credit that the refunds
+/// withdraw, because the balance can include credit that orders in other shards have frozen. From cluster version 8 on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct CarriedMoney {
     /// The new order of the exchange.

@@ -3,7 +3,7 @@
 //! They cover an order's money in this sequence, and in each step the order's own money before that of its exchanges:
 //!
 //! 1. open claims;
-//! 2. store credit that the buyer still has, which is withdrawn;
+//! 2. store credit that the buyer still has and that no other purchase has frozen, which is withdrawn;
 //! 3. valid tickets, whose next refund is that much lower;
 //! 4. credit that the buyer has spent, and claims that were paid out or otherwise, which are losses;
 //! 5. fees.
@@ -98,13 +98,15 @@ impl Ledger {
         open.map(|(key, part)| (key, part.amount)).collect()
     }
 
-    fn steps_of(&self, order: &Order) -> Steps {
+    fn steps_of(&self, order: &Order, carried: &[CarriedMoney]) -> Steps {
         let retained = self.sum_of_parts(order, &[AttemptState::Kept]);
         let credited = retained.saturating_sub(self.retained_fees(order));
         let credit = if planted!(CreditOutlivesRefund) {
             Money::ZERO
         } else {
-            credited.min(self.withdrawable_credit(order))
+            let stated = carried.iter().find(|it| it.order == order.id);
+            let unspent = stated.map_or(credited, |it| it.credited.min(credited));
+            unspent.min(self.withdrawable_credit(order))
         };
         let paid_out = self.spent_parts(order, false).into_iter();
         Steps {
@@ -133,7 +135,7 @@ impl Ledger {
         }
         let order = self.paid_order(id)?;
         let shares = self.shares(order, carried, true);
-        let division = divide(amount, self.steps_of(order), &shares);
+        let division = divide(amount, self.steps_of(order, carried), &shares);
         let (own, paid, is_paid) = (division.own, order.payment_key(), order.is_paid());
         let has_tickets = own.tickets.is_positive()
             || shares.iter().any(|it| it.held.is_positive())

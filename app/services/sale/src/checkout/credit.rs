@@ -18,11 +18,11 @@ use ledger::{IssuerId, Money, OrderId, version};
 use tokio::time::Instant;
 
 use super::expected_price;
-use super::frozen_credit::frozen;
 use crate::events::organizer_name::organizer_name;
 use crate::orders::credit_balances::{balance, balances};
 use crate::orders::find::find_to_price;
 use crate::orders::find_visible;
+use crate::orders::frozen_credit::frozen;
 use crate::orders::view::order_view;
 
 /// Polling interval while store credit is being moved to another shard.
@@ -34,7 +34,7 @@ pub async fn list(context: &Context, caller: Caller) -> Result<CreditList, Probl
     sums.retain(|account, _| caller.house.is_none_or(|house| house.0 == account.issuer.0));
     let mut credit = Vec::with_capacity(sums.len());
     for (account, balance) in sums {
-        let amount = balance.saturating_sub(Box::pin(frozen(context, account)).await?);
+        let amount = balance.saturating_sub(Box::pin(frozen(context, account, None)).await?);
         if amount.is_zero() {
             continue;
         }
@@ -88,7 +88,7 @@ async fn use_credit(context: &Context, account: Account, order: OrderId, spends:
     let mut kept = Money::ZERO;
     if spends {
         gather(context, account, order).await?;
-        kept = frozen(context, account).await?;
+        kept = frozen(context, account, None).await?;
     }
     if kept.is_positive() {
         context.require_version(order.home(), version::REFUND_FACTS)?;
@@ -116,7 +116,7 @@ pub(super) async fn remove_frozen(context: &Context, order: &Order) -> Result<()
     let (record, home) = (context.event(order.event)?, order.id.home());
     let account = account_of(&record, order);
     let left = balance(context, account)?;
-    if frozen(context, account).await? <= left {
+    if frozen(context, account, None).await? <= left {
         return Ok(());
     }
     use_credit(context, account, order.id, true).await?;

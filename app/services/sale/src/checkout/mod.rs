@@ -3,7 +3,6 @@
 pub mod bank_transfer;
 pub mod credit;
 mod expected_price;
-pub(crate) mod frozen_credit;
 pub mod news_consent;
 pub mod pay;
 mod payable;

@@ -12,7 +12,7 @@ use ledger::exchanges::{CarriedMoney, ExchangeLink};
 use ledger::orders::Order;
 use ledger::{EventId, Ledger, Money, OrderId};
 
-use super::credit_balances::Unspent;
+use super::credit_balances::{Unspent, available};
 
 /// The maximum number of times that a ticket can be exchanged in a row. Before a refund, all earlier orders in a
 /// ticket's chain of exchanges are read, and each read may have to open an archived event. The limit bounds that work.
@@ -60,15 +60,32 @@ pub(crate) fn disputed_exchanges(ledger: &Ledger, order: &Order) -> Vec<Exchange
 /// Reads, for each exchange of an order's tickets, what has become of the money that went to the new order. Of €50, for
 /// example, €30 may pay for a valid ticket and €20 may be owed to the buyer or have become store credit. A command that
 /// records a chargeback or a dashboard refund needs these amounts.
+///
+/// If a refund cannot withdraw all of the order's own credit, a further entry for the order itself states how much it
+/// can.
 pub async fn carried_money(context: &Context, id: OrderId, loss: Loss) -> Result<Vec<CarriedMoney>, Problem> {
     let found = context.read(id.home(), |ledger, _| {
-        ledger.order(id).map(|it| (later_exchanges(it), own_credit(ledger, it)))
+        let order = ledger.order(id)?;
+        Some((order.event, later_exchanges(order), own_credit(ledger, order)))
     })?;
-    let ((links, credit), mut unspent) = (found.unwrap_or_default(), Unspent::default());
-    if let Some((account, granted)) = credit {
-        unspent.take(context, account, granted)?;
+    let Some((event, links, credit)) = found else {
+        return Ok(Vec::new());
+    };
+    let (mut unspent, mut own) = (Unspent::default(), None);
+    if let Some((account, granted)) = credit.filter(|_| loss == Loss::Refund) {
+        let left = available(context, account, Some((event, id))).await?;
+        let credited = unspent.take_of(left, account, granted);
+        own = (credited < granted).then_some(CarriedMoney {
+            order: id,
+            owed: Money::ZERO,
+            held: Money::ZERO,
+            credited,
+            has_advance: false,
+        });
     }
-    money_of(context, links, loss, &mut unspent).await
+    let mut all = money_of(context, links, loss, &mut unspent).await?;
+    all.extend(own);
+    Ok(all)
 }
 
 /// Checks whether an order's chargebacks have to be redistributed between the order and the new orders for which its
@@ -98,7 +115,7 @@ fn own_credit(ledger: &Ledger, order: &Order) -> Option<(Account, Money)> {
 }
 
 /// A refund covers credit before valid tickets only as far as it can withdraw it, so for refunds, spent credit is left
-/// out.
+/// out. Credit that other purchases have frozen does not replace it.
 pub(crate) fn money_of<'a>(
     context: &'a Context,
     links: Vec<ExchangeLink>,
@@ -111,7 +128,10 @@ pub(crate) fn money_of<'a>(
             let read = |ledger: &Ledger, it: &Order| (later_exchanges(it), own_credit(ledger, it));
             let (further, credit) = read_order(context, event, order, read).await?.unwrap_or_default();
             let spent = match credit.filter(|_| loss == Loss::Refund) {
-                Some((account, granted)) => granted - unspent.take(context, account, granted)?,
+                Some((account, granted)) => {
+                    let left = available(context, account, Some((event, order))).await?;
+                    granted - unspent.take_of(left, account, granted)
+                }
                 None => Money::ZERO,
             };
             let further = money_of(context, further, loss, unspent).await?;

@@ -26,17 +26,18 @@ use std::sync::Arc;
 
 use api_types::debts::{HoldReason, RefundHoldView};
 use api_types::problem::{Code, Problem};
-use base::Context;
+use base::{Context, rejections};
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use ledger::command::{RefundScope, Resale};
-use ledger::{BuyerId, Money, OrderId, TicketId};
+use ledger::command::{OfficeRefund, RefundScope, Resale};
+use ledger::{BuyerId, Money, OrderId, Rejection, TicketId};
 use payments::MayRefund;
 
 use self::hold::Hold;
 pub use self::outflow::{Cleared, Outflow, exempt};
 use self::outflow::{Exit, changed_amount, open_exits};
 use self::sources::Payments;
+use crate::orders::credit_balances::available;
 use crate::payment_notices::read_payment;
 
 /// Decides about an outflow of `order`. If only the payout of a clerk's refund is held, the refund is cleared as a
@@ -77,7 +78,36 @@ async fn decide(context: &Context, order: OrderId, outflow: Outflow, mut holds: 
     let exits = outflow.exits(context, order)?;
     holds.retain(|hold| hold.closes_any(&exits));
     holds.extend(find::holds(context, order, &exits).await?);
-    outflow.under(holds, &exits)
+    let outflow = outflow.under(holds, &exits)?;
+    if let Outflow::Refund(refund) = &outflow {
+        check_credit(context, refund).await?;
+    }
+    Ok(outflow)
+}
+
+/// Refuses to turn frozen credit into money. The ledger compares the amount only with the whole balance.
+async fn check_credit(context: &Context, refund: &OfficeRefund) -> Result<(), Problem> {
+    let (amount, is_payout) = match refund.scope {
+        RefundScope::Credit { amount } => (amount, true),
+        RefundScope::WithdrawCredit { amount } => (amount, false),
+        RefundScope::Tickets { .. } | RefundScope::Amount { .. } => return Ok(()),
+    };
+    let found = context.read(refund.order.home(), |ledger, _| {
+        let order = ledger.order(refund.order)?;
+        let is_new = ledger.preview_refund(refund).is_ok_and(|it| !it.is_empty());
+        // A withdrawal gives valid tickets the money back that a refund in the dashboard has taken.
+        let frees_money = ledger.refunded_in_advance(order).is_positive() && !ledger.is_disputed(order.id);
+        let account = ledger.granted_to(order)?;
+        (is_new && (is_payout || frees_money)).then_some((account, order.event))
+    })?;
+    if let Some((account, event)) = found {
+        let own = (!is_payout).then_some((event, refund.order));
+        let max = available(context, account, own).await?;
+        if amount > max {
+            return Err(rejections::problem(Rejection::AmountTooHigh { max }));
+        }
+    }
+    Ok(())
 }
 
 /// As [`check`] for the listing of several tickets of one order, whose payment is read once.
@@ -100,7 +130,8 @@ pub async fn check_listings(
     Ok(cleared.collect())
 }
 
-/// The payment worker's check before a refund call. It costs one read of the payment, and no search among other orders.
+/// The payment worker's check before a refund call. It costs one read of the payment, and searches among other orders
+/// only for frozen credit.
 pub fn may_refund(context: &Context) -> Arc<MayRefund> {
     let context = context.clone();
     Arc::new(move |order| {

@@ -11,7 +11,7 @@ use ledger::credit::Account;
 use ledger::orders::Order;
 use ledger::{BuyerId, EventId, Ledger, Money, OrderId, Timestamp};
 
-use crate::checkout::frozen_credit::granting_orders;
+use crate::orders::frozen_credit::granting_orders;
 use crate::orders::origin::read_order;
 
 /// How test money has paid for an order. The orders of a buyer are voided in this sequence, so that spent credit is

@@ -11,6 +11,7 @@ use ledger::journal::{PostingKind, Totals, unsigned};
 use ledger::orders::Order;
 use ledger::{BuyerId, Command, EventId, Ledger, Money, OrderId, Rejection};
 use sale::checkout::credit::gather_granted;
+use sale::orders::credit_balances::available;
 
 use super::{locate, propose, recorded_refund, unfinished};
 
@@ -97,9 +98,9 @@ pub(super) async fn withdraw(live: &Context, first: OrderId, entry: u128, clerk:
         context.leave_archive(granted.event).await?;
         gather_granted(&context, order).await?;
         let account = context.read(order.home(), |ledger, _| ledger.granted_to(ledger.order(order)?))?;
-        let balance = live.read(order.home(), |ledger, _| {
-            account.map_or(Money::ZERO, |it| ledger.balances().of(it))
-        })?;
+        let Some(account) = account else { continue };
+        // Withdrawn credit becomes a debt if the money arrives again, so it must not be another order's frozen credit.
+        let balance = available(live, account, Some((granted.event, order))).await?;
         let amount = unpaid.min(granted.amount).min(balance);
         if amount.is_zero() {
             continue;

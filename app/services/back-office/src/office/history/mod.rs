@@ -34,6 +34,7 @@ use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::{Ledger, Money, OrderId, SourceId};
 use sale::orders::contact::{Contact, order_contact};
+use sale::orders::credit_balances::available;
 use sale::orders::recipient::{is_walk_in, order_file_of};
 use sale::orders::reservation::expired;
 use sale::orders::{FoundOrder, find_visible, status};
@@ -118,7 +119,13 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHi
     };
     let id = found.id();
     let open = context.read(id.home(), |ledger, _| open_money(ledger, &record, id))?;
-    let (debts, refund_limits) = open.unzip();
+    let (debts, mut refund_limits) = open.unzip();
+    if let Some(limits) = refund_limits.as_mut().filter(|it| it.pay_out_credit.amount > 0)
+        && let Some(account) = context.read(id.home(), |ledger, _| ledger.granted_to(ledger.order(id)?))?
+    {
+        let left = available(context, account, None).await?;
+        limits.pay_out_credit.amount = limits.pay_out_credit.amount.min(left.0);
+    }
     let held = holds_of(context, id).await?;
     Ok(OrderHistory {
         source: match &found {

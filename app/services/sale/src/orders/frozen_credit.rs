@@ -1,5 +1,5 @@
-//! The part of a buyer's store credit that cannot be spent, because the payment behind it is suspended or gone (ADR
-//! 0069).
+//! The part of a buyer's store credit that cannot be spent or paid out, because the payment behind it is suspended or
+//! gone (ADR 0069).
 //!
 //! Each order that has granted credit states its own share ([`Ledger::frozen_credit`]). The balance does not record
 //! where it came from, so the shares are summed over all shards and the archive, and subtracted from the whole balance.
@@ -8,45 +8,53 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use catalogue::archive::ArchiveKey;
 use ledger::credit::Account;
-use ledger::exchanges::ExchangeLink;
 use ledger::orders::Order;
 use ledger::{EventId, Ledger, Money, OrderId, journal};
 
-use crate::orders::origin::read_order;
+use super::origin::read_order;
 
-/// The frozen credit of an account. It can exceed the balance, if the buyer has spent the credit before its payment was
-/// lost.
+/// The frozen credit of an account, without that of the purchase to which the order `except` belongs. It can exceed the
+/// balance, if the buyer has spent the credit before its payment was lost.
 ///
 /// # Errors
 /// An order that has granted credit cannot be read now.
-pub(super) async fn frozen(context: &Context, account: Account) -> Result<Money, Problem> {
+pub(crate) async fn frozen(
+    context: &Context,
+    account: Account,
+    except: Option<(EventId, OrderId)>,
+) -> Result<Money, Problem> {
     let (live, mut sum) = (context.live(), Money::ZERO);
+    let except = match except {
+        Some((event, id)) => Some(purchase_of(&live, event, id).await?.0),
+        None => None,
+    };
     for (event, id) in granting_orders(&live, account).await? {
         let read = |ledger: &Ledger, order: &Order| {
             let granted = order.credit().map_or(Money::ZERO, |it| it.granted);
-            (granted, ledger.frozen_credit(order), order.exchanged_from())
+            (granted, ledger.frozen_credit(order))
         };
-        if let Some((granted, frozen, origin)) = read_order(&live, event, id, read).await? {
-            let is_suspended = has_suspended_origin(&live, origin).await?;
+        let (granted, frozen) = read_order(&live, event, id, read).await?.unwrap_or_default();
+        let (first, is_suspended) = purchase_of(&live, event, id).await?;
+        if except != Some(first) {
             sum = sum.saturating_add(if is_suspended { granted } else { frozen });
         }
     }
     Ok(sum)
 }
 
-/// Unlike a loss, a suspension is not passed on to the orders of exchanges.
-async fn has_suspended_origin(live: &Context, mut next: Option<ExchangeLink>) -> Result<bool, Problem> {
-    while let Some(link) = next {
+/// The first order in an order's chain of exchanges, and whether a payment in that chain is suspended. Unlike a loss, a
+/// suspension is not passed on to the orders of exchanges.
+async fn purchase_of(live: &Context, mut event: EventId, mut id: OrderId) -> Result<(OrderId, bool), Problem> {
+    let mut has_suspension = false;
+    loop {
         let read = |ledger: &Ledger, order: &Order| (ledger.is_suspended(order.id), order.exchanged_from());
-        match read_order(live, link.event, link.order, read)
-            .await?
-            .unwrap_or_default()
-        {
-            (true, _) => return Ok(true),
-            (false, earlier) => next = earlier,
+        let (is_suspended, earlier) = read_order(live, event, id, read).await?.unwrap_or_default();
+        has_suspension |= is_suspended;
+        match earlier {
+            Some(link) => (event, id) = (link.event, link.order),
+            None => return Ok((id, has_suspension)),
         }
     }
-    Ok(false)
 }
 
 /// The orders that have granted credit to an account, each once. The shards are read before the archive, so an event
