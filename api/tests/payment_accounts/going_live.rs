@@ -79,6 +79,11 @@ async fn live_keys_void_what_test_money_has_bought_and_nothing_else(placement: P
         .await
         .expect(200);
 
+    // The other €20 are on an order that is still unpaid when the shop goes live.
+    let held = server.reserve(&gala, &ben, ["B-1-2"]).await;
+    let (path, spend) = (format!("{held}/credit"), json!({"spend": true}));
+    server.post(&path, &ben, spend).await.expect(200);
+
     let refunded = server.buy_as(&gala, "dora", ["A-1-4"]).await;
     let charged_back = server.buy_as(&gala, "fred", ["A-1-5"]).await;
     server.charge_back(&order_id(&charged_back), 5_000).await;
@@ -114,8 +119,10 @@ async fn live_keys_void_what_test_money_has_bought_and_nothing_else(placement: P
         .await
         .expect(202);
     tokio::time::sleep(Duration::from_millis(100)).await;
+    void_after_going_live(&server.context).await.expect("all are void");
+    server.delete(&format!("{held}/hold"), &ben).await.expect(200);
     for _ in 0..2 {
-        void_after_going_live(&server.context).await.expect("all are void");
+        void_after_going_live(&server.context).await.expect("no credit is left");
     }
 
     assert_eq!(dates.get("organizer/test-orders").await["total"], 0);
@@ -142,9 +149,11 @@ async fn live_keys_void_what_test_money_has_bought_and_nothing_else(placement: P
         .find(|it| it["account"] == "provider")
         .expect("it has postings");
     assert_eq!(provider["closing"], 10_000, "the two real payments");
-    let mut accounts = statement["accounts"].as_array().expect("accounts").iter();
-    let chargebacks = accounts.find(|it| it["account"] == "chargebacks");
-    assert_eq!(chargebacks.expect("it has postings")["closing"], 0);
+    for name in ["chargebacks", "credit"] {
+        let mut accounts = statement["accounts"].as_array().expect("accounts").iter();
+        let account = accounts.find(|it| it["account"] == name);
+        assert_eq!(account.expect("it has postings")["closing"], 0, "{name}");
+    }
 
     for order in [&dates.order, &exchanged] {
         let numbers = receipt_numbers(&dates, order).await;

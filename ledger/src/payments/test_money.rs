@@ -70,13 +70,16 @@ impl Ledger {
         orders
     }
 
-    /// The test orders that still have tickets, test money, a chargeback or an unfinished refund.
-    pub fn open_test_orders(&self) -> impl Iterator<Item = &Order> {
-        let orders = self.payments.test_keys().filter_map(|key| {
+    pub fn test_orders(&self) -> impl Iterator<Item = &Order> {
+        self.payments.test_keys().filter_map(|key| {
             let order = self.orders.get(&key.order)?;
             (order.payment_key() == key && self.is_test_order(order)).then_some(order)
-        });
-        orders.filter(|order| {
+        })
+    }
+
+    /// The test orders that still have tickets, test money, a chargeback or an unfinished refund.
+    pub fn open_test_orders(&self) -> impl Iterator<Item = &Order> {
+        self.test_orders().filter(|order| {
             !order.was_paid()
                 || order.is_paid()
                 || self.test_money(order).is_positive()

@@ -102,6 +102,23 @@ pub(super) fn unmarked(context: &Context) -> Result<Vec<TestOrder>, Problem> {
     Ok(orders)
 }
 
+/// The test orders whose credit was not in the balance when their money was reversed, for example because an unpaid
+/// order had it. The amount is that credit.
+pub(super) fn with_unpaid_credit(live: &Context) -> Result<Vec<(TestOrder, Account, Money)>, Problem> {
+    let mut orders = Vec::new();
+    for shard in live.router()?.shards() {
+        live.read(shard, |ledger, _| {
+            for order in ledger.test_orders() {
+                let unpaid = ledger.unpaid_credit(order);
+                if let Some(account) = ledger.granted_to(order).filter(|_| unpaid.is_positive()) {
+                    orders.push((TestOrder::new(ledger, order, Source::Payment), account, unpaid));
+                }
+            }
+        })?;
+    }
+    Ok(orders)
+}
+
 fn marked(context: &Context) -> Result<Vec<TestOrder>, Problem> {
     let mut orders = Vec::new();
     for shard in context.router()?.shards() {

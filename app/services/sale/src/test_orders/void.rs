@@ -23,7 +23,9 @@ use ledger::{BuyerId, EventId, Ledger, Money, OrderId, version};
 use payments::Checkout;
 use people::HouseId;
 
-use super::find::{Source, TestOrder, find};
+use super::find::{Source, TestOrder, find, with_unpaid_credit};
+use crate::checkout::credit::gather_granted;
+use crate::orders::credit_balances::balance;
 use crate::orders::origin::{ORIGINS_MAX, read_order};
 use crate::outflows::{self, Outflow};
 use crate::payment_notices::{record_refunds, reverse_test_chargebacks};
@@ -108,6 +110,14 @@ pub fn void_after_going_live(context: &Context) -> BoxFuture<'_, Result<(), Prob
                 }
             }
         }
+        let live = context.live();
+        for (order, account, unpaid) in with_unpaid_credit(&live)? {
+            let amount = unpaid.min(balance(&live, account)?);
+            if amount.is_positive() && has_gone_live(&order) {
+                let withdrawn = Box::pin(withdraw_credit(&live, order.id, amount)).await;
+                result = result.and(withdrawn);
+            }
+        }
         result
     })
 }
@@ -120,20 +130,31 @@ async fn void(context: &Context, order: &TestOrder) -> Result<(), Problem> {
     if read_order(context, order.event, order.id, |_, it| it.is_paid()).await? != Some(true) {
         return Ok(());
     }
+    let scope = RefundScope::Tickets {
+        tickets: Vec::new(),
+        fee: Money::ZERO,
+    };
+    refund(context, order.id, scope).await
+}
+
+/// Withdraws test credit that has returned to the balance after its money was reversed.
+async fn withdraw_credit(live: &Context, order: OrderId, amount: Money) -> Result<(), Problem> {
+    gather_granted(live, order).await?;
+    refund(live, order, RefundScope::WithdrawCredit { amount }).await
+}
+
+async fn refund(context: &Context, order: OrderId, scope: RefundScope) -> Result<(), Problem> {
     let refund = OfficeRefund {
-        order: order.id,
+        order,
         clerk: BuyerId(0),
         request: (context.random_id() as u64).max(1),
-        scope: RefundScope::Tickets {
-            tickets: Vec::new(),
-            fee: Money::ZERO,
-        },
+        scope,
         pay_out: false,
     };
-    let located = context.for_order(order.id).await?;
+    let located = context.for_order(order).await?;
     let located = located.as_ref().unwrap_or(context);
-    let cleared = outflows::check(located, order.id, Outflow::Refund(refund)).await?;
-    let (home, deadline) = (order.id.home(), context.config.limits.deadline);
+    let cleared = outflows::check(located, order, Outflow::Refund(refund)).await?;
+    let (home, deadline) = (order.home(), context.config.limits.deadline);
     let committed = located.backend.propose(home, cleared.into_command(), deadline);
     committed.await?.outcome.map(drop).map_err(rejections::problem)
 }
