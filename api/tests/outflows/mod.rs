@@ -111,6 +111,23 @@ fn outflows_wait_for_an_unanswered_call_that_another_refund_has_crossed() {
     }
 }
 
+#[test]
+fn earlier_credit_can_be_spent_while_a_crossed_call_waits_for_its_webhook() {
+    use Step::{Dashboard, LoseAnswer, Refund, Return, SpendCredit, Webhook};
+    let story = [
+        Return(1),
+        Dashboard(5_000),
+        LoseAnswer,
+        Refund(0),
+        Webhook(0),
+        SpendCredit,
+    ];
+    let (method, steps) = (Method::Adyen, story.to_vec());
+    let run = run(&Sequence { method, steps });
+    assert_eq!(run.result, Ok(()), "\n{}", run.trace.join("\n"));
+    assert_eq!(run.taken, story);
+}
+
 /// The crossed call has not reached Adyen, so no webhook ends the hold. The next claim has to be listed at rest.
 #[test]
 fn a_claim_behind_a_crossed_call_without_a_webhook_becomes_a_debt() {

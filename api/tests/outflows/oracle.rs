@@ -48,6 +48,8 @@ pub struct Returned {
     pub actual: u64,
     /// The part of `actual` that Usher has not made, and whose webhooks are undelivered.
     pub unreported: u64,
+    /// The part of `actual` that Usher has requested without getting an answer, and whose webhooks are undelivered.
+    pub unanswered: u64,
     /// Movements that have ended, and whose webhooks about that are undelivered.
     pub unreported_ends: u64,
 }
@@ -141,8 +143,11 @@ impl Oracle {
     }
 
     /// After Usher has accepted credit. The rest of the balance has not left yet.
+    ///
+    /// Credit is not frozen for an unanswered call at Adyen. If the call has not arrived, no webhook would release it.
     pub fn check_spending(&self, returned: Returned) -> Result<(), Violation> {
-        let known = returned.actual - returned.unreported;
+        let excused = returned.unreported + returned.unanswered * u64::from(self.is_unreadable);
+        let known = returned.actual - excused;
         self.require_no_excess(known + self.paid_directly() - self.counts.credit)
     }
 
@@ -190,6 +195,7 @@ fn the_oracle_excuses_only_what_usher_cannot_know() {
     let returned = |actual, unreported, unreported_ends| Returned {
         actual,
         unreported,
+        unanswered: 0,
         unreported_ends,
     };
     let (none, crossed, failed) = (returned(0, 0, 0), returned(100, 50, 0), returned(0, 0, 50));
@@ -206,6 +212,13 @@ fn the_oracle_excuses_only_what_usher_cannot_know() {
     oracle.counts.credit_spent = 50;
     assert!(oracle.check_spending(returned(50, 50, 0)).is_ok());
     assert!(oracle.check_spending(returned(50, 0, 0)).is_err());
+    let mut lost = returned(50, 0, 0);
+    lost.unanswered = 50;
+    for is_unreadable in [true, false] {
+        oracle.is_unreadable = is_unreadable;
+        assert_eq!(oracle.check_spending(lost).is_ok(), is_unreadable);
+        assert!(oracle.check_outflow(lost).is_err());
+    }
     oracle.counts.cash = 50;
     oracle.restore(&backup);
     assert!(oracle.check_outflow(returned(50, 0, 0)).is_ok());

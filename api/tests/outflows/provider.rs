@@ -41,6 +41,8 @@ pub trait Provider {
 #[derive(Default)]
 pub struct Faults {
     pub loses_answer: bool,
+    /// Whether an answer was lost since this was reset.
+    pub has_lost_answer: bool,
     pub is_down: bool,
     /// Whether a call that changes something has arrived since this was reset.
     pub was_called: bool,
@@ -81,6 +83,7 @@ impl<A> StandIn<A> {
         let answer = answer();
         faults.was_called |= method == "POST";
         let is_lost = method == "POST" && std::mem::take(&mut faults.loses_answer);
+        faults.has_lost_answer |= is_lost;
         (!is_lost).then_some(answer)
     }
 }

@@ -10,6 +10,8 @@ use super::provider::Provider;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Cause {
     Usher,
+    /// A call by Usher whose answer was lost.
+    Unanswered,
     Other,
 }
 
@@ -68,19 +70,20 @@ impl Webhooks {
     }
 
     pub fn returned(&self) -> Returned {
-        let is_unreported = |movement: &&Movement| {
+        let is_unreported = |movement: &Movement, cause: Cause| {
             let mut changes = self.undelivered.iter();
-            changes.any(|it| it.cause == Cause::Other && it.movements.contains(movement))
+            changes.any(|it| it.cause == cause && it.movements.contains(movement))
         };
-        let sum = |is_live: bool, all: bool| {
+        let sum = |is_live: bool, unreported: Option<Cause>| {
             let movements = self.movements.iter().filter(|it| it.is_live == is_live);
-            let movements = movements.filter(|it| all || is_unreported(it));
+            let movements = movements.filter(|it| unreported.is_none_or(|cause| is_unreported(it, cause)));
             movements.map(|it| it.amount).sum()
         };
         Returned {
-            actual: sum(true, true),
-            unreported: sum(true, false),
-            unreported_ends: sum(false, false),
+            actual: sum(true, None),
+            unreported: sum(true, Some(Cause::Other)),
+            unanswered: sum(true, Some(Cause::Unanswered)),
+            unreported_ends: sum(false, Some(Cause::Other)),
         }
     }
 }

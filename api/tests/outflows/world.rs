@@ -217,7 +217,9 @@ impl World {
             let credit = items(&credit["credit"]).map(|it| cents(&it["balance"]));
             self.oracle.counts.credit = credit.sum();
         }
-        let has_refunded = self.webhooks.collect(&*self.provider, Cause::Usher);
+        let is_lost = std::mem::take(&mut self.provider.faults().has_lost_answer);
+        let caller = if is_lost { Cause::Unanswered } else { Cause::Usher };
+        let has_refunded = self.webhooks.collect(&*self.provider, caller);
 
         let (oracle, returned) = (&self.oracle, self.webhooks.returned());
         self.trace.push(format!("{cause}: {}", oracle.describe(returned)));
