@@ -416,6 +416,9 @@ async fn a_lagging_replica_of_the_order_does_not_make_a_reduced_ticket_an_ordina
     assert!(sold[1] == "sold" && sold[6].is_null(), "{sold}");
     let (list, listed_type) = new_list().await;
     assert_eq!(listed_type, "");
+    let cursor = list["cursor"].as_str().expect("a cursor");
+    let (numbers, _) = cursor.split_once(".keyed").expect("an ending that 0.6.0 recognizes");
+    assert!(!numbers.contains(char::is_alphabetic), "{cursor}");
     let later = changes_after(&list).await.expect(200);
     server.backend.has_caught_up(home);
     // Scanners that lack the type load the list again.

@@ -41,7 +41,8 @@ const KEYED: &str = ".keyed";
 const RESTORED: &str = ".restored";
 
 /// Follows the ending of a cursor whose scanner has got tickets without their type. One of these follows in turn.
-const UNTYPED: &str = ".untyped";
+/// It begins like [`KEYED`], so that a node of 0.6.0 answers `FEED_GONE`. No other refusal makes a relay load the list.
+const UNTYPED: &str = ".keyed-untyped";
 
 impl TicketList {
     /// The ticket of a typed code, with the revision that the code has.
