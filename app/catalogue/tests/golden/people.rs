@@ -526,6 +526,18 @@ pub fn command_lines() -> Lines {
         rules: Some(rules(true)),
         expected: Some(rules(false)),
     });
+    // An empty `expected` has to differ from `None`.
+    for expected in [Bytes::from_static(b"earlier answers"), Bytes::new()] {
+        let command = PeopleCommand::SetAnswers {
+            person: BuyerId(87),
+            order: OrderId(88),
+            answers: Bytes::from_static(b"answers"),
+            until: Timestamp(89),
+            expected: Some(expected),
+        };
+        assert_eq!(command.min_version(), 8);
+        commands.push(command);
+    }
     let encode = |command: &PeopleCommand| encode_people_command(None, command);
     lines("people_commands", commands, encode, decode)
 }
@@ -585,6 +597,7 @@ pub fn outcome_lines() -> Lines {
         Err(PeopleRejection::BankRecordChanged),
         Ok(PeopleAcceptance::ConsentSaved),
         Err(PeopleRejection::ConsentRevoked),
+        Err(PeopleRejection::AnswersChanged),
     ];
     lines("people_outcomes", outcomes, encode_outcome, decode_outcome)
 }
