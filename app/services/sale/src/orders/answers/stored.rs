@@ -152,7 +152,7 @@ pub async fn save_answers(
 }
 
 /// Stores the difference between the answers that a request has read and those that it has made of them. What other
-/// requests have saved meanwhile stays.
+/// requests have saved meanwhile stays. The people's store has to have caught up.
 pub async fn save_changes(
     context: &Context,
     record: &EventRecord,
@@ -161,14 +161,17 @@ pub async fn save_changes(
     change: [&StoredAnswers; 2],
 ) -> Result<(), Problem> {
     let saved = retry_on_conflict(|| async {
-        catch_up_with_people(context).await?;
         let sealed = sealed_answers(context, person, order);
         let present = sealed.as_ref().map(|it| open_answers(context, it));
         let mut answers = present.transpose()?.unwrap_or_default();
         answers.apply_changes(change);
         let can_compare = context.backend.version() >= people::ANSWERS_COMPARED_VERSION;
         let expected = can_compare.then(|| sealed.unwrap_or_default());
-        store(context, record, person, order, &answers, expected).await
+        let stored = store(context, record, person, order, &answers, expected).await;
+        if stored.as_ref().is_err_and(|it| it.code() == Code::VERSION_CONFLICT) {
+            catch_up_with_people(context).await?;
+        }
+        stored
     });
     Box::pin(saved).await
 }
