@@ -54,6 +54,8 @@ struct TourSale {
     world: World,
     /// The phase of each order that a buyer has asked for; 0 for none.
     phases: BTreeMap<OrderId, u8>,
+    /// The deadline of the pass of each such order.
+    passes_until: BTreeMap<OrderId, Timestamp>,
     /// The earlier order of each replacement.
     replaced: BTreeMap<OrderId, OrderId>,
     holders: BTreeMap<(EventId, u64), BuyerId>,
@@ -78,7 +80,7 @@ impl Scenario for TourSale {
         let outcome = self.world.apply(shard, &command);
         let after = self.world.shard(shard);
         self.check_new_orders(&before, after);
-        Self::check_paused_turns(&before, after);
+        self.check_paused_turns(&before, after);
         self.check_shares(&before, after);
         self.check_limits();
         if let (Command::JoinWithCodes { event, joins, .. }, Ok(Acceptance::QueueJoined { indexes })) =
@@ -113,6 +115,7 @@ impl TourSale {
         Self {
             world,
             phases: BTreeMap::new(),
+            passes_until: BTreeMap::new(),
             replaced: BTreeMap::new(),
             holders: BTreeMap::new(),
         }
@@ -150,6 +153,7 @@ impl TourSale {
         let (order, claimant) = match command {
             Command::OpenOrder(open) if open.office.is_none() => {
                 self.phases.insert(open.order, QueuePass::phase_of(open.pass));
+                self.passes_until.extend(open.pass.map(|it| (open.order, it.until)));
                 self.replaced.extend(open.instead_of.map(|it| (open.order, it)));
                 return None;
             }
@@ -235,14 +239,14 @@ impl TourSale {
         }
     }
 
-    /// A pause leaves each turn the time that it had, unless a cooldown ends it. A turn can begin only if a night is
-    /// not paused.
-    fn check_paused_turns(before: &Ledger, after: &Ledger) {
+    /// A pause leaves each turn the time that it had, unless a cooldown ends it. A turn begins only with an order in
+    /// its phase, for which a night has to be open, and lasts as long as the pass of that order.
+    fn check_paused_turns(&self, before: &Ledger, after: &Ledger) {
         let paused = after.all_phases().map(|it| it.event);
         for phase in paused.filter(|it| before.pause(*it).is_some()) {
-            let mut nights = before.other_nights(phase);
-            let can_sell = before.event(phase).unwrap().plan.rules.sale != Sale::Paused
-                && nights.any(|it| it.rules.sale != Sale::Paused && !it.rules.sale.is_over());
+            let number = before.event(phase).unwrap().plan.rules.phase().unwrap().number;
+            let mut opened = Vec::from_iter(after.orders());
+            opened.retain(|it| before.order(it.id).is_none() && self.phases.get(&it.id) == Some(&number));
             for person in (1..MIX.first_office_buyer as u128).map(BuyerId) {
                 let left_ms = |of: &Ledger| {
                     let at = of.pause(phase).map_or(of.now(), |it| it.since);
@@ -250,7 +254,9 @@ impl TourSale {
                     session.map_or(0, |it| it.until.since_ms(at))
                 };
                 let is_ended = after.pause(phase).is_some() && left_ms(after) == 0;
-                let has_begun = can_sell && left_ms(before) == 0;
+                let until = after.buyer(phase, person).session.map(|it| it.until);
+                let mut own = opened.iter().filter(|it| it.buyer == person);
+                let has_begun = left_ms(before) == 0 && own.any(|it| self.passes_until.get(&it.id).copied() == until);
                 assert!(is_ended || has_begun || left_ms(after) == left_ms(before), "{person:?}");
             }
         }
@@ -316,7 +322,7 @@ impl TourSale {
     }
 
     /// Once the shards have the newest plans and all reports, the waiting room of a phase counts the seats within its
-    /// share.
+    /// share. A paused night pauses it exactly if no open night has any.
     fn check_stock(&mut self) -> Option<()> {
         for plan in self.world.plans.clone() {
             self.send_to_all(&install(plan));
@@ -351,6 +357,10 @@ impl TourSale {
             let shard = self.world.shard(phase.rules.waiting_room_shard);
             let status = shard.waiting_room(phase.event).unwrap().status(&phase.rules);
             assert_eq!(status.available, u64::from(available), "{:?}", phase.event);
+            let can_sell = is_any_open && available > 0;
+            let waits_for_night = !can_sell && self.nights().any(|it| it.rules.sale == Sale::Paused);
+            let is_paused = phase.rules.sale == Sale::Paused || waits_for_night;
+            assert_eq!(shard.pause(phase.event).is_some(), is_paused, "{:?}", phase.event);
         }
         Some(())
     }

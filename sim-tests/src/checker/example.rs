@@ -32,6 +32,7 @@ pub fn entry(shard: u16, index: u64, ms: u64, changes: Vec<Change>) -> Entry {
         commands: vec![caused(Command::Tick, changes)],
         sections: Vec::new(),
         buyers: Vec::new(),
+        paused_phases: Vec::new(),
     }
 }
 

@@ -13,27 +13,26 @@ use super::RunRecord;
 struct Shard<'a> {
     version: u16,
     rules: BTreeMap<EventId, &'a EventRules>,
+    /// The waiting rooms that the rules pause, whatever the stock is.
     paused: BTreeSet<EventId>,
-    maybe_paused_since: BTreeMap<EventId, Timestamp>,
+    paused_since: BTreeMap<EventId, Timestamp>,
 }
 
 impl Shard<'_> {
-    /// Whether the waiting room must be paused, and whether it can be. With one paused night, the stock decides.
-    fn is_paused(&self, room: &EventRules) -> [bool; 2] {
+    /// Without stock, one paused night is enough. The log does not show the stock; `ledger/tests/tours.rs` checks it.
+    fn is_paused(&self, room: &EventRules, lacks_stock: bool) -> bool {
         let tour = |rules: &EventRules| rules.tour.as_ref().map(|it| it.id);
         let is_night = |it: &&&EventRules| tour(it) == tour(room) && it.phase().is_none();
         let has = |sale| self.rules.values().filter(is_night).any(|it| it.sale == sale);
-        let has_paused_nights = has(Sale::Paused) && !has(Sale::Open) && !has(Sale::Scheduled);
-        [has_paused_nights, has(Sale::Paused)].map(|by_nights| {
-            self.version >= version::PAUSES_STOP_TURNS
-                && (room.sale == Sale::Paused || room.phase().is_some() && by_nights)
-        })
+        let has_paused_nights = has(Sale::Paused) && (lacks_stock || !has(Sale::Open) && !has(Sale::Scheduled));
+        self.version >= version::PAUSES_STOP_TURNS
+            && (room.sale == Sale::Paused || room.phase().is_some() && has_paused_nights)
     }
 }
 
 #[derive(Default)]
 pub(super) struct Pauses {
-    /// The greatest possible length of each waiting room's pauses that have ended, in the shard that keeps it.
+    /// The total length of each waiting room's pauses that have ended, in the shard that keeps it.
     pub(super) length_ms: BTreeMap<EventId, u64>,
     wrong: Vec<String>,
 }
@@ -64,18 +63,19 @@ pub(super) fn pauses(record: &RunRecord) -> Pauses {
                 }
             }
             for (event, rules) in shard.rules.iter().filter(|_| has_changed) {
-                let is_here = rules.waiting_room_shard == entry.shard;
-                let [is_paused, may_be_paused] = shard.is_paused(rules);
-                if is_here && is_paused {
+                if shard.is_paused(rules, false) && rules.waiting_room_shard == entry.shard {
                     shard.paused.insert(*event);
                 } else {
                     shard.paused.remove(event);
                 }
-                if is_here && may_be_paused {
-                    shard.maybe_paused_since.entry(*event).or_insert(entry.clock);
-                } else if let Some(since) = shard.maybe_paused_since.remove(event) {
-                    *found.length_ms.entry(*event).or_default() += entry.clock.since_ms(since);
-                }
+            }
+        }
+        for (event, rules) in &shard.rules {
+            let lacks_stock = entry.paused_phases.contains(event) && shard.is_paused(rules, true);
+            if shard.paused.contains(event) || lacks_stock && rules.waiting_room_shard == entry.shard {
+                shard.paused_since.entry(*event).or_insert(entry.clock);
+            } else if let Some(since) = shard.paused_since.remove(event) {
+                *found.length_ms.entry(*event).or_default() += entry.clock.since_ms(since);
             }
         }
     }

@@ -211,6 +211,8 @@ impl Replayer<'_> {
                 self.shard
             ));
         }
+        let mut paused_phases = Vec::from_iter(self.ledger.all_phases().map(|it| it.event));
+        paused_phases.retain(|it| self.ledger.pause(*it).is_some());
         let entry = Entry {
             shard: self.shard,
             index,
@@ -221,6 +223,7 @@ impl Replayer<'_> {
             applied_at: logged.applied_at,
             sections: self.sections(&commands),
             buyers: self.buyers(&commands),
+            paused_phases,
             commands,
         };
         // A checkpoint changes nothing, not even the ledger's clock.

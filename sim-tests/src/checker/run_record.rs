@@ -193,6 +193,8 @@ pub struct Entry {
     pub sections: Vec<SectionCount>,
     /// State of the affected buyers after the entry.
     pub buyers: Vec<BuyerCount>,
+    /// The phases that the shard has paused after the entry.
+    pub paused_phases: Vec<EventId>,
 }
 
 /// A command and its effects.
