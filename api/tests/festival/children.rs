@@ -1,6 +1,7 @@
 //! The last adult's ticket leaves its holder only together with the children's tickets, whichever steps the holder
 //! takes.
 
+use futures::FutureExt;
 use serde_json::{Value, json};
 use test_server::server::Answer;
 
@@ -105,6 +106,14 @@ async fn of_two_simultaneous_requests_for_the_adults_tickets_one_is_refused() {
         accepted.expect(status);
         assert_refused(refused);
     }
+}
+
+#[tokio::test]
+async fn a_request_whose_client_disconnects_does_not_block_the_next_one() {
+    let family = Family::new().await;
+    // The request is dropped while it waits for its first proposal.
+    assert!(family.give_up("returns", &[0], 5_000).now_or_never().is_none());
+    family.give_up("returns", &[0], 5_000).await.expect(202);
 }
 
 /// A listed ticket still admits, and the adult's listing could sell first.

@@ -11,12 +11,15 @@ use base::{Context, idempotency};
 use catalogue::KeyBinding;
 use catalogue::backend::read_catalogue;
 use ledger::{BuyerId, EventId};
+use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep};
 
 use super::conditions::Need;
 
-/// After this time, another request takes over a lock whose request has ended without releasing it.
+/// After this time, another request takes over a lock whose node has failed to release it.
 const LEASE_MS: u64 = 60_000;
+/// The time for the last proposal of a cancelled request to commit, before its lock is released.
+const CANCELLED_WAIT: Duration = Duration::from_secs(2);
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// Runs `change` while no other request changes the tickets of `holders`, which have to be sorted.
@@ -42,6 +45,7 @@ pub async fn locked<T>(
             });
         }
     }
+    let finished = (!leases.is_empty()).then(|| release_if_cancelled(context, leases.clone()));
     let result = match Box::pin(acquire(context, &leases)).await {
         Ok(()) => change.await,
         Err(problem) => Err(problem),
@@ -50,7 +54,26 @@ pub async fn locked<T>(
     for lease in leases {
         idempotency::release(context, lease).await;
     }
+    if let Some(finished) = finished {
+        // The task is missing only while the node stops.
+        let _ = finished.send(());
+    }
     result
+}
+
+/// Releases `leases` if the result is dropped unused. That happens when a client disconnects, as after a double click.
+fn release_if_cancelled(context: &Context, leases: Vec<KeyBinding>) -> oneshot::Sender<()> {
+    let (finished, end) = oneshot::channel();
+    let live = context.live();
+    context.tasks.spawn_always(async move {
+        if end.await.is_err() {
+            sleep(CANCELLED_WAIT).await;
+            for lease in leases {
+                idempotency::release(&live, lease).await;
+            }
+        }
+    });
+    finished
 }
 
 async fn acquire(context: &Context, leases: &[KeyBinding]) -> Result<(), Problem> {
