@@ -31,7 +31,7 @@ pub async fn locked<T>(
     holders: &[(BuyerId, EventId)],
     change: impl Future<Output = Result<T, Problem>>,
 ) -> Result<T, Problem> {
-    let mut leases = Vec::new();
+    let (mut leases, mut records) = (Vec::new(), Vec::new());
     for &(holder, event) in holders {
         let record = context.event(event)?;
         let has_companions = record.details.ticket_types.iter().any(|it| it.is_companion);
@@ -43,10 +43,19 @@ pub async fn locked<T>(
                 request: u128::from_be_bytes(context.random_bytes()),
                 at: context.backend.now(),
             });
+            records.push(record);
         }
     }
     let finished = (!leases.is_empty()).then(|| release_if_cancelled(context, leases.clone()));
-    let result = match Box::pin(acquire(context, &leases)).await {
+    let prepare = async {
+        acquire(context, &leases).await?;
+        // The previous change may have gone through another node.
+        for record in &records {
+            context.catch_up_event(&record.plan).await?;
+        }
+        Ok::<(), Problem>(())
+    };
+    let result = match Box::pin(prepare).await {
         Ok(()) => change.await,
         Err(problem) => Err(problem),
     };
