@@ -274,6 +274,22 @@ async fn a_seat_gets_no_second_ticket_while_its_first_cannot_move() {
     let moved = list("S-2,C,1,1,paid\nS-3,A,2,2,paid\nS-4,A,2,3,paid\n");
     let answer = import(&evening, "", &moved).await.expect(201);
     assert_eq!([&answer["valid"], &answer["doubtful"]], [1, 3]);
+    let unnamed = list("S-2,A,2,2,paid\nS-3,,,,paid\nS-4,A,2,3,paid\n");
+    let answer = import(&evening, "", &unnamed).await.expect(201);
+    assert_eq!([&answer["valid"], &answer["doubtful"]], [3, 1]);
+}
+
+#[tokio::test]
+async fn a_standing_place_gets_no_second_ticket_while_its_first_cannot_move() {
+    let evening = Evening::new().await;
+    evening.server.buy(&evening.event, &evening.buyer, ["C-1-1"]).await;
+    let others = String::from_iter((0..99).map(|number| format!("F-{number:03},Floor,,,paid\n")));
+    let list = |rows: &str| format!("Barcode,Section,Row,Seat,Status\n{others}{rows}");
+    let first = import(&evening, "", &list("F-100,Floor,,,paid\n")).await;
+    assert_eq!(first.expect(201)["valid"], 100);
+    let moved = list("F-100,C,1,1,paid\nF-101,Floor,,,paid\n");
+    let answer = import(&evening, "", &moved).await.expect(201);
+    assert_eq!([&answer["valid"], &answer["doubtful"]], [99, 2]);
 }
 
 /// A replica that lags hides the order from the comparison, as if it were placed just after it.

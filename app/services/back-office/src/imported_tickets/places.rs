@@ -12,7 +12,7 @@ use base::Context;
 use base::halls::Places;
 use catalogue::EventRecord;
 use catalogue::blocks::EventSeat;
-use ledger::SectionKey;
+use ledger::{SectionKey, SectionNo};
 
 use super::occupied::{Occupied, has_sale};
 use super::room::Room;
@@ -151,7 +151,7 @@ impl Placement {
         self.new_places.beside = self.occupied.clone();
         let (mut unmatched, mut taken, mut full) = (Vec::new(), Vec::new(), BTreeSet::new());
         let (mut added, mut is_clear) = (Occupied::default(), vec![true; self.clear.len()]);
-        let (mut kept, mut takers) = (Vec::new(), BTreeMap::new());
+        let (mut kept, mut takers) = (Vec::new(), BTreeMap::<Place, Vec<_>>::new());
         for (at, place, known) in new {
             let details = &mut self.clear[at].details;
             let is_open = match place {
@@ -166,6 +166,11 @@ impl Placement {
                     if query.void_missing == Some(false) {
                         taken.push(places.seat(seat.0, seat.1).label());
                     }
+                    true
+                }
+                // Another ticket of the list keeps it, perhaps without naming it.
+                Some(Place::Seat(seat)) if self.new_places.beside.seats.contains(&seat) => {
+                    taken.push(places.seat(seat.0, seat.1).label());
                     true
                 }
                 Some(Place::Standing(section)) if !room.take(section) => {
@@ -185,21 +190,35 @@ impl Placement {
             if is_open && !accepts {
                 is_clear[at] = false;
                 self.left_out += 1;
-                kept.extend(known);
+                // Without a new place, the earlier one is in `occupied` already.
+                kept.extend(place.and(known));
             } else if let Some(place) = place {
                 self.occupied.add(place);
                 added.add(place);
-                takers.insert(place, (at, known));
+                takers.entry(place).or_default().push((at, known));
             }
         }
-        // A ticket that is left out keeps its earlier seat, so the ticket that would get it has to wait too.
+        // A ticket that is left out keeps its earlier place, so the tickets that might get it have to wait too.
         while let Some(place) = kept.pop() {
-            if let Place::Seat(seat) = place
-                && let Some((at, known)) = takers.remove(&place)
-            {
+            let waiting = match place {
+                Place::Seat(seat) => {
+                    added.seats.remove(&seat);
+                    takers.remove(&place).unwrap_or_default()
+                }
+                Place::Standing(section) if room.take(section) => {
+                    self.occupied.add(place);
+                    Vec::new()
+                }
+                // Areas share capacities, so this concerns all standing places.
+                Place::Standing(_) => {
+                    added.counts.clear();
+                    let standing = takers.split_off(&Place::Standing(SectionNo(0)));
+                    standing.into_values().flatten().collect()
+                }
+            };
+            for (at, known) in waiting {
                 is_clear[at] = false;
                 self.left_out += 1;
-                added.seats.remove(&seat);
                 kept.extend(known);
             }
         }

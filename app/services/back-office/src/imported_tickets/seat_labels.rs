@@ -16,6 +16,7 @@ use ledger::{SeatNo, SectionNo};
 /// Words that only announce a label.
 const FILLERS: &str = "section block row seat reihe platz sitz rangee place siege fila asiento butaca rij stoel posto";
 
+/// Seats sort before standing places.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Place {
     Seat(EventSeat),
