@@ -161,6 +161,27 @@ async fn a_time_for_all_dates_is_either_shared_or_refused() {
 }
 
 #[tokio::test]
+async fn dates_without_a_time_zone_are_changed_together_and_keep_their_times() {
+    let server = TestServer::start().await;
+    let undated = server.event(|_| ()).await;
+    let about = json!({"starts_at": "2040-07-01T18:00:00Z"});
+    let change = |event: &mut Value| (event["about"], event["date_of"]) = (about, json!(undated));
+    let dated = server.event(change).await;
+    let mut olga = organizer(&server, "olga").await;
+    // The page's script fills an empty field with the browser's time zone.
+    for (id, zone, town) in [(&undated, "Europe/Berlin", "Corinth"), (&dated, "UTC", "Thebes")] {
+        let details = olga.open(&format!("/organizer/events/{id}")).await;
+        let saved = olga
+            .press(&details, "Save", &[("zone", zone), ("town", town), ALL])
+            .await;
+        saved.has("Saved for all dates.");
+    }
+    let details = olga.open(&format!("/organizer/events/{dated}")).await;
+    assert_eq!(details.values("zone"), ["UTC"]);
+    assert_eq!(details.values("starts"), ["2040-07-01T18:00"]);
+}
+
+#[tokio::test]
 async fn questions_that_a_protected_date_refuses_are_not_blamed_on_its_tickets() {
     let server = TestServer::start().await;
     let first = date(&server, "Medea", 2_000, "Stalls").await;

@@ -89,7 +89,9 @@ async fn change(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     if all_dates {
         let shown = shown_form(&before);
         for field in OWN_TIMES {
-            if input.text(field) != shown.text(field) {
+            // The page's script fills in a missing time zone. The event has no time then that it could move.
+            let is_filled_in = field == "zone" && shown.text(field).is_empty();
+            if input.text(field) != shown.text(field) && !is_filled_in {
                 input.refuse(field, ProductionTexts::of(visitor.language).own_time);
             }
         }
@@ -155,6 +157,10 @@ fn shown_form(event: &EventView) -> FormState {
     let (mut input, about, none) = (FormState::default(), json!(event.about), Map::new());
     let about = about.as_object().unwrap_or(&none);
     facts::show(&mut input, &event.name, &event.venue, about);
+    // Times without a time zone are shown in UTC. The page's script would fill in the browser's, and so move them.
+    if input.text("zone").is_empty() && OWN_TIMES.iter().any(|field| !input.text(field).is_empty()) {
+        input.set("zone", "UTC");
+    }
     let slug = event.slug.as_deref().unwrap_or_default();
     facts::show_link(&mut input, slug, !event.is_listed());
     input

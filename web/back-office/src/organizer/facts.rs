@@ -173,7 +173,7 @@ fn read_fields(o: &OrganizerTexts, input: &mut FormState, now: Timestamp, is_new
 /// Reads the form of a published event whose `about` is `known`. Times that were not edited are left out, so that the
 /// API moves them with the beginning, and so that they keep the seconds that the fields do not show.
 pub fn read_changes(o: &OrganizerTexts, input: &mut FormState, known: &Value, now: Timestamp) -> Facts {
-    let zone = known["time_zone"].as_str().unwrap_or_default();
+    let zone = known["time_zone"].as_str().unwrap_or("UTC");
     let is_as_shown = |field: &str, at: &Value| input.is(field, &to_field(at.as_str(), zone));
     // Another time zone alone changes all times.
     let is_comparable = input.text("zone") == zone || !is_as_shown("starts", &known["starts_at"]);
