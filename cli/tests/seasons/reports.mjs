@@ -21,7 +21,6 @@ export function tillSums(lines, clerkOf = () => "") {
 export async function checkEvent(found, season, event) {
   const orders = season.ordersOf(event);
   const live = await season.get(season.manager, `/events/${event.id}/live`);
-  // The released field cannot be negative. The lists state a loss.
   found.same(`${event.name}: live income`, live.income, sum(orders, incomeOf));
   const days = (live.event_days ?? []).map(({ sold, available }) => [sold, available]);
   const counts = { tickets: live.counts.sold, extras: sum(live.extras ?? [], (extra) => extra.sold), days };
