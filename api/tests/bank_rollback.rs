@@ -82,6 +82,20 @@ async fn a_lost_booking_pays_its_order_again_or_is_listed() {
 }
 
 #[tokio::test]
+async fn the_payout_of_a_dismissed_transfer_is_cancelled_again() {
+    let office = Office::open().await;
+    let order = office.paid(1).await;
+    office.refund(&order.0).await;
+    office.create_file().await.expect(201);
+    office.import(&table(&[("-20", &order.1)])).await;
+    let copy = office.copy();
+    office.dismiss_transfer(&order.0).await;
+    office.repair_from(&copy).await;
+    let money = office.money(&order.0);
+    assert_eq!((money.paid_out, money.owed), (Money::ZERO, Money(5_000)));
+}
+
+#[tokio::test]
 async fn a_debt_in_a_payout_file_is_not_paid_again() {
     let office = Office::open().await;
     let (owed, valid) = (office.paid(1).await, office.paid(2).await);

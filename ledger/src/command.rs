@@ -371,6 +371,9 @@ pub enum Command {
     OfficeRefund(Box<OfficeRefund>),
     /// Records that a clerk has paid the buyer all refunds that were still owed for an order.
     PayOut(Box<PayOut>),
+    /// Reverses the payout with the id `request`, because its bank transfer was never sent. Its amount is owed again,
+    /// unless a dispute covers it. A repetition has no effect. From cluster version 8 on.
+    CancelPayout { order: OrderId, request: u64 },
     /// Records that a refund has failed permanently. The refund is not retried, and its amount becomes a debt that a
     /// clerk has to pay out. In contrast, a refund that [`Command::RecordRefund`] reports as refused is retried.
     AbandonRefund {

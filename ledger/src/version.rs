@@ -251,3 +251,5 @@ pub const PAUSES_STOP_TURNS: u16 = 8;
 pub const PAY_REQUESTS: u16 = 8;
 /// From this cluster version on, the time is stored at which tickets become void without a posting or a document.
 pub const VOID_TIMES: u16 = 8;
+/// From this cluster version on, the payout of a transfer that was never sent can be cancelled.
+pub const PAYOUTS_CANCELLED: u16 = 8;

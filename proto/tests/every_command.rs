@@ -36,7 +36,7 @@ commands! {
     ShortenOrder, HandOverOrder, ChooseBankTransfer, ReportCorrection, CountVisits, LowerPrice, RefundExchange,
     StartPayment, ResumePayment, AbandonPayment, RecordPayment, SendTickets, RecordMails,
     StartRefund, RefundTickets, ReturnTickets, RecordReturned, RecordRefund, RecordRefunds, SettleRefunds, DecideRefund, DecideDebt,
-    OfficeRefund, PayOut, AbandonRefund, RecordDispute, CarryLoss, ReissueInvoices, RecordSuspension, RecordRefundCall, ClaimCredit,
+    OfficeRefund, PayOut, CancelPayout, AbandonRefund, RecordDispute, CarryLoss, ReissueInvoices, RecordSuspension, RecordRefundCall, ClaimCredit,
     RecordScans, RenewTicket, ImportTickets, MoveTickets, ExchangeTickets, OfferTicket, AcceptTicket, AcceptTickets, GiveTickets, ResellTicket,
     SealEvent, UnsealEvent, DropEvent, RestoreEvent, RecordLatePayment, ClaimHomes, Repair,
 }

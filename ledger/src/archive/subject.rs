@@ -60,6 +60,7 @@ impl Subject {
             | Command::RecordRefundCall { order, .. }
             | Command::ClaimCredit { order, .. }
             | Command::LowerPrice { order, .. }
+            | Command::CancelPayout { order, .. }
             | Command::RefundExchange { order, .. }
             | Command::AbandonRefund { order, .. }
             | Command::DecideRefund { order, .. }

@@ -72,6 +72,7 @@ impl Ledger {
             Command::AbandonRefund { order, attempt, opened_s, failures, reason } => self.abandon_refund(key(order, attempt), *opened_s, *failures, reason, now),
             Command::OfficeRefund(refund) => self.office_refund(refund),
             Command::PayOut(payout) => self.pay_out(payout, now),
+            Command::CancelPayout { order, request } => self.cancel_payout(*order, *request, now),
             Command::RecordDispute(report) => self.record_dispute(report, now),
             Command::RecordSuspension(report) => self.record_suspension(report),
             Command::RecordRefunds(report) => self.record_refunds(report),

@@ -17,7 +17,7 @@ impl Cause {
         let (by, request) = match command {
             Command::OfficeRefund(refund) => (Some(refund.clerk), refund.request),
             Command::PayOut(payout) => (Some(payout.clerk), payout.request),
-            Command::RefundExchange { request, .. } => (None, *request),
+            Command::RefundExchange { request, .. } | Command::CancelPayout { request, .. } => (None, *request),
             Command::ReturnTickets { holder, .. } => (*holder, 0),
             Command::MoveTickets(moved) => match &moved.price {
                 MovedPrice::New { method, .. } => (Till::parse(method).map(|till| till.clerk), 0),

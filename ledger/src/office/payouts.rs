@@ -7,6 +7,7 @@ use crate::journal::{Account, PostingKind};
 use crate::outcome::{Outcome, Rejection};
 use crate::payments::{AttemptState, Debt, OfficeWay, Till};
 use crate::state::Ledger;
+use crate::version;
 
 impl Ledger {
     /// Whether [`Command::PayOut`](crate::Command::PayOut) would pay out debts now. `false` for a repetition.
@@ -18,7 +19,11 @@ impl Ledger {
         let order = self.paid_order(id)?;
         let earlier = self.postings_of_request(id, payout.request);
         if earlier.flows().next().is_some() {
-            return if earlier.net(PostingKind::Payout) == payout.amount.signed() {
+            let mut payouts = earlier.flows().filter(|(flow, _)| flow.kind == PostingKind::Payout);
+            let is_cancelled = payouts.any(|(_, total)| total.amount == 0);
+            return if is_cancelled && self.version >= version::PAYOUTS_CANCELLED {
+                Err(Rejection::NothingOwed)
+            } else if earlier.net(PostingKind::Payout) == payout.amount.signed() {
                 Ok(false)
             } else {
                 Err(Rejection::OrderExistsWithDifferentContent)
@@ -44,6 +49,48 @@ impl Ledger {
         self.begin_posting(id);
         for debt in debts {
             self.pay_debt(debt, payout.clerk, payout.way, now);
+        }
+        self.payment_acceptance(id)
+    }
+
+    /// Handles [`Command::CancelPayout`](crate::Command::CancelPayout). Only a transfer of money that was not paid
+    /// online can be cancelled. The reversal is posted with the payout's id, so the two add up to nothing.
+    pub(crate) fn cancel_payout(&mut self, id: OrderId, request: u64, now: Timestamp) -> Outcome {
+        if self.version < version::PAYOUTS_CANCELLED {
+            return Err(Rejection::VersionOld);
+        }
+        let order = self.paid_order(id)?;
+        let postings = self.postings(order).into_owned();
+        let mut own = postings.iter().filter(|it| request != 0 && it.request == request);
+        let payout = own.rfind(|it| it.kind == PostingKind::Payout).copied();
+        let payout = payout.filter(|it| it.till().is_some_and(|till| till.way == OfficeWay::Transfer));
+        let payout = payout.ok_or(Rejection::PaymentStale)?;
+        if payout.is_reversal {
+            probes::reached(probes::Mark::RepeatedCommand);
+            return self.payment_acceptance(id);
+        }
+        let mut parts = Vec::from_iter(self.payments.of_order(order).filter(|(_, part)| {
+            let payer = part.rare.refund().and_then(|it| it.paid_by);
+            part.state == AttemptState::Refunded && !part.is_online() && payer == Some(payout.credit)
+        }));
+        // A part does not name its payout, and the till may have made several.
+        parts.sort_by_key(|(_, part)| (part.since != payout.at, part.amount != payout.amount));
+        let (mut left, mut keys) = (payout.amount, Vec::new());
+        for (key, part) in parts {
+            if part.amount.is_positive() && part.amount <= left {
+                left -= part.amount;
+                keys.push(key);
+            }
+        }
+        if left.is_positive() {
+            return Err(Rejection::PaymentStale);
+        }
+        self.begin_posting(id);
+        for key in keys {
+            self.payments.change(key, |part| {
+                part.enter(AttemptState::Owed, now);
+                part.rare.change_refund(|it| it.paid_by = None);
+            });
         }
         self.payment_acceptance(id)
     }

@@ -33,14 +33,19 @@ impl Story {
                     },
                 },
             })),
-            // `pay-out o1 2 100`
+            // `pay-out o1 2 100`, `pay-out o1 2 100 transfer`
             "pay-out" => Command::PayOut(Box::new(PayOut {
                 order: order(rest[0]),
                 clerk: BuyerId(number(1).into()),
                 request: request(rest),
                 amount: Money(number(2)),
-                way: None,
+                way: rest.get(3).copied().and_then(ledger::office::OfficeWay::parse),
             })),
+            // `cancel-payout o1 2 100`, with the words of its `pay-out`.
+            "cancel-payout" => Command::CancelPayout {
+                order: order(rest[0]),
+                request: request(rest),
+            },
             // `dispute o1 lost 200`, `dispute o1 won 200`, `dispute o1 bounced 0`, `dispute o1 won 200 after 1`
             "dispute" => Command::RecordDispute(Box::new(RecordDispute {
                 order: order(rest[0]),

@@ -154,6 +154,7 @@ oneof! { Command = command::Kind in Command {
     ReportCorrection(order),
     OfficeRefund(0),
     PayOut(0),
+    CancelPayout { order, request },
     AbandonRefund { order, attempt, opened_s, failures, reason },
     RecordDispute(0),
     RecordSuspension(0),

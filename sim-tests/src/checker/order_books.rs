@@ -113,6 +113,7 @@ fn named_order(command: &Command) -> Option<OrderId> {
         | Command::DecideRefund { order, .. }
         | Command::DecideDebt { order, .. }
         | Command::SettleRefunds { order }
+        | Command::CancelPayout { order, .. }
         | Command::ClaimCredit { order, .. }
         | Command::RefundExchange { order, .. }
         | Command::ReissueInvoices { order, .. } => *order,

@@ -67,7 +67,8 @@ async fn play<D: Endpoint>(treasurer: &mut BuyerClient<D>) -> Option<()> {
     treasurer.import_debits(others).await;
     let prices = orders.iter().map(|it| it.order.amount);
     let received = STRAY_AMOUNT + prices.sum::<u64>();
-    treasurer.return_money(received).await
+    let dismissed = orders.first().filter(|_| treasurer.entropy.is_multiple_of(2));
+    treasurer.return_money(received, dismissed).await
 }
 
 impl<D: Endpoint> BuyerClient<D> {
@@ -234,8 +235,28 @@ impl<D: Endpoint> BuyerClient<D> {
         self.ask_bank("POST", &path, &as_debt).await.map(drop)
     }
 
+    /// An unrelated debit holds the order's transfer back. Both are dismissed, so the refund is owed again.
+    async fn dismiss_transfer(&self, awaited: &Awaited<D>) -> Option<()> {
+        let now = text::time(Timestamp(self.client.endpoint().now_ms()));
+        let file = json!(format!("{};0.01;out;{}\n", &now[..10], awaited.reference));
+        // The query differs from that of the other debits, because it is part of the idempotency key.
+        let import = format!("{BANK}/statements?columns=2:amount,1:date,3:direction,4:reference");
+        self.ask_bank("POST", &import, &file).await;
+        let listed = self.ask_bank("GET", BANK, &Value::Null).await?;
+        let all = listed["transfers"]
+            .as_array()?
+            .iter()
+            .chain(listed["entries"].as_array()?);
+        let own = all.filter(|it| it["order_id"] == awaited.order.order);
+        for id in Vec::from_iter(own.filter_map(|it| it["entry_id"].as_str())) {
+            let path = format!("{BANK}/entries/{id}");
+            self.ask_bank("POST", &path, &json!({"action": "dismiss"})).await;
+        }
+        Some(())
+    }
+
     /// Sends back everything that needs a clerk. The payout files must not have more money than the statement.
-    async fn return_money(&self, received: u64) -> Option<()> {
+    async fn return_money(&self, received: u64, dismissed: Option<&Awaited<D>>) -> Option<()> {
         let listed = self.ask_bank("GET", BANK, &Value::Null).await?;
         for entry in listed["entries"].as_array()? {
             let path = format!("{BANK}/entries/{}", entry["entry_id"].as_str()?);
@@ -244,6 +265,9 @@ impl<D: Endpoint> BuyerClient<D> {
         let path = format!("{BANK}/files");
         let create = || self.ask_bank("POST", &path, &Value::Null);
         join(create(), create()).await;
+        if let Some(awaited) = dismissed {
+            self.dismiss_transfer(awaited).await;
+        }
         let shown = self.ask_bank("GET", BANK, &Value::Null).await?;
         let mut totals = BTreeMap::new();
         for file in shown["files"].as_array()? {

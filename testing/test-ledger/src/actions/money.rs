@@ -17,6 +17,7 @@ pub const ACTIONS: &[(usize, Action)] = &[
         let order = payments::any_attempt(world)?.0.order;
         pay_out(world, order)
     }),
+    (2, cancel_payout),
     (2, abandon_refund),
     (2, dispute),
     (2, suspend),
@@ -85,6 +86,27 @@ pub fn pay_out(world: &mut dyn Scenario, order: OrderId) -> Option<()> {
         way: world.is_unusual(2).then_some(OfficeWay::Cash),
     };
     world.attempt(order.home(), Command::PayOut(Box::new(payout)))
+}
+
+/// Pays an order's debts by transfer and cancels that payout, or sends the id of another request.
+fn cancel_payout(world: &mut dyn Scenario) -> Option<()> {
+    let shard = payments::any_attempt(world)?.0.order.home();
+    let home = world.shard(shard);
+    let mut orders = home.orders();
+    orders.sort_by_key(|it| home.debts_of(it).iter().all(|debt| debt.way.is_none()));
+    let (order, amount) = orders.first().map(|it| (it.id, home.money_of(it).owed))?;
+    let request = request(world);
+    if amount.is_positive() {
+        let payout = PayOut {
+            order,
+            clerk: world.buyer(),
+            request,
+            amount,
+            way: Some(OfficeWay::Transfer),
+        };
+        world.attempt(order.home(), Command::PayOut(Box::new(payout)));
+    }
+    world.attempt(order.home(), Command::CancelPayout { order, request })
 }
 
 fn abandon_refund(world: &mut dyn Scenario) -> Option<()> {

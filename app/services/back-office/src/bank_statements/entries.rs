@@ -112,11 +112,7 @@ pub async fn resolve(
         {
             return Err(unknown());
         }
-        if !files::can_dismiss(&books, &transfer)? {
-            let detail = "its payout is recorded, so it has to go into a file";
-            return Err(Problem::new(Code::BANK_ENTRY_CHANGED, detail));
-        }
-        transfer.close();
+        Box::pin(files::dismiss(&books, &mut transfer)).await?;
         let entry = logged("bank.dismiss", Money(transfer.content.cents));
         let mut records = vec![books.next(&mut transfer)];
         let order = transfer.order.filter(|_| !transfer.content.is_debt);

@@ -3,8 +3,8 @@
 //! A refund enters a file only after the ledger has accepted its payout, so no counter and no other file can pay it
 //! again. The transfer is stored before that, so an interruption cannot lose it. A transfer that a bank would refuse is
 //! held back before its payout, and so stays a debt. A file stays listed until it is sent. If a debit puts the money of
-//! one of its transfers in doubt, it cannot be downloaded until a clerk has decided about the debit, and after a
-//! reversal has removed that transfer. Nothing else changes it.
+//! one of its transfers in doubt, it cannot be downloaded until the debit is cleared up or that transfer is removed.
+//! A transfer that a clerk dismisses is owed again, and one that was made by hand keeps its payout.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,16 +20,15 @@ use futures::future::join_all;
 use ledger::command::PayOut;
 use ledger::journal::PostingKind;
 use ledger::office::OfficeWay;
-use ledger::{Money, OrderId, Timestamp};
+use ledger::{Money, OrderId, Timestamp, version};
 use people::limits::BANK_RECORDS_PER_COMMAND_MAX;
 use sale::orders::find_visible;
 use sale::outflows::payout_files;
 
 use super::debtor::Debtor;
 use super::lines::transfer_mark;
-use super::notices;
 use super::records::{Books, EURO, Entry, Record, Stage, Transfer, unknown};
-use super::unconfirmed;
+use super::{notices, posting, unconfirmed};
 use crate::batch::TimeBudget;
 use crate::office::{debts, payout};
 
@@ -47,7 +46,6 @@ struct Waiting {
     transfer: Record<Transfer>,
     is_stored: bool,
     held: Option<HeldReason>,
-    can_dismiss: bool,
     /// The id by which a clerk confirms it after a restore.
     unconfirmed: Option<u128>,
 }
@@ -59,6 +57,7 @@ fn new_transfer<T>(id: u128, amount: Money, is_debt: bool, source: &Record<T>, r
         file: None,
         is_open: true,
         clerk: None,
+        is_cancelled: false,
     };
     let party = BankParty {
         text: reference.to_owned(),
@@ -126,7 +125,8 @@ impl<'a> Debited<'a> {
     /// Whether the house may no longer have the money of a transfer.
     fn holds(&self, books: &Books, transfer: &Record<Transfer>) -> Result<bool, Problem> {
         let is_named = transfer.order.is_some_and(|it| self.orders.contains(&it));
-        Ok(is_named || self.ibans.contains(transfer.party.iban.as_str()) || has_debit(books, transfer)?)
+        let has_payee = self.ibans.contains(transfer.party.iban.as_str());
+        Ok(transfer.content.is_cancelled || is_named || has_payee || has_debit(books, transfer)?)
     }
 }
 
@@ -166,17 +166,23 @@ fn obstacle(debtor: &Debtor, transfer: &Record<Transfer>) -> Option<HeldReason> 
     )
 }
 
-/// A refund whose payout is recorded has to be transferred, unless a reversal has taken its money back, or no file can
-/// have it.
-pub(super) fn can_dismiss(books: &Books, transfer: &Record<Transfer>) -> Result<bool, Problem> {
-    let Some(order) = transfer.order.filter(|_| transfer.content.is_debt) else {
-        return Ok(true);
-    };
-    let is_reversed = books
-        .context
-        .read(order.home(), |ledger, _| ledger.is_disputed(order))?;
-    let is_refused = Debtor::of(books).is_ok_and(|it| obstacle(&it, transfer).is_some());
-    Ok(is_reversed || is_refused || !is_recorded(books, transfer)?)
+/// Closes a transfer that is in no file any more. Its payout is cancelled first, so the refund is owed again. The
+/// result has to be saved.
+pub(super) async fn dismiss(books: &Books, transfer: &mut Record<Transfer>) -> Result<(), Problem> {
+    let request = request_id(transfer);
+    if let Some(order) = transfer.order.filter(|_| transfer.content.is_debt)
+        && posting::has_payout(&books.context, order, request).await?
+    {
+        books
+            .context
+            .require_version(order.home(), version::PAYOUTS_CANCELLED)?;
+        // This fails if its file was sent meanwhile, and keeps it out of later files.
+        transfer.content.is_cancelled = true;
+        books.save(None, vec![books.next(transfer)]).await?;
+        posting::cancel_payout(&books.context, order, request).await?;
+    }
+    transfer.close();
+    Ok(())
 }
 
 fn euros(amount: Money) -> Price {
@@ -205,7 +211,6 @@ impl Payouts {
         for transfer in &filed {
             if debited.holds(books, transfer)? {
                 waiting.push(Waiting {
-                    can_dismiss: books.with_party && can_dismiss(books, transfer)?,
                     transfer: transfer.clone(),
                     is_stored: true,
                     held: Some(HeldReason::Reversal),
@@ -221,7 +226,6 @@ impl Payouts {
             };
             let unconfirmed = unconfirmed::of(books, &transfer)?;
             waiting.push(Waiting {
-                can_dismiss: is_stored && books.with_party && can_dismiss(books, &transfer)?,
                 transfer,
                 is_stored,
                 held: held.or(unconfirmed.map(|_| HeldReason::Restore)),
@@ -240,12 +244,11 @@ impl Payouts {
     pub fn waiting_views(&self, books: &Books) -> Vec<PayoutTransferView> {
         let view = |Waiting {
                         transfer,
-                        can_dismiss,
+                        is_stored,
                         held,
                         unconfirmed,
-                        ..
                     }: &Waiting| PayoutTransferView {
-            entry_id: can_dismiss.then(|| text::id(transfer.id)),
+            entry_id: (*is_stored && books.with_party).then(|| text::id(transfer.id)),
             order_id: transfer.order.map(|order| text::id(order.0)),
             amount: euros(Money(transfer.content.cents)),
             party: transfer.shown_party(books.with_party),

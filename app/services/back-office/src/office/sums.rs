@@ -23,7 +23,8 @@ type Currency = [u8; 3];
 /// A clerk, a payment method and a currency.
 pub type Key = (BuyerId, OfficeWay, Currency);
 
-/// The sums of all time never become smaller, which closings depend on.
+/// The sums of all time never become smaller, which closings depend on. The exception is a cancelled payout by
+/// transfer: if a closing has it already, the clerk's next payouts by transfer count that much less.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Sum {
     /// The money that the clerk has taken, before refunds.

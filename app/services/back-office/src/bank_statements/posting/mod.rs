@@ -29,7 +29,7 @@ pub struct Paid {
     pub money: OrderMoney,
     /// The entries that were posted as its reversals.
     pub reversals: Vec<u128>,
-    /// Request id and amount of each payout by transfer.
+    /// Request id and amount of each payout by transfer that was not cancelled.
     pub payouts: Vec<(u64, Money)>,
 }
 
@@ -58,7 +58,10 @@ pub async fn paid(live: &Context, id: OrderId) -> Result<Option<Paid>, Problem> 
         let postings = ledger.postings(order);
         let payouts = postings.iter().filter(|it| {
             let way = it.credit.till().map(|till| till.way);
-            it.kind == PostingKind::Payout && way == Some(OfficeWay::Transfer)
+            let is_cancelled = postings
+                .iter()
+                .any(|other| other.is_reversal && (other.request, other.flow()) == (it.request, it.flow()));
+            it.kind == PostingKind::Payout && way == Some(OfficeWay::Transfer) && !is_cancelled
         });
         let disputes = ledger.disputes_of(id).iter();
         Some(Paid {
@@ -225,6 +228,19 @@ async fn record_dispute(
         }
     }
     Box::pin(carry_losses(&locate(live, order).await?, order)).await
+}
+
+/// Whether an order has the payout by transfer with this id.
+pub async fn has_payout(live: &Context, order: OrderId, request: u64) -> Result<bool, Problem> {
+    let paid = paid(live, order).await?;
+    Ok(paid.is_some_and(|it| it.payouts.iter().any(|it| it.0 == request)))
+}
+
+/// Reverses the payout of a transfer that was never sent. Repeating it changes nothing.
+pub async fn cancel_payout(live: &Context, order: OrderId, request: u64) -> Result<(), Problem> {
+    let command = Command::CancelPayout { order, request };
+    let rejection = propose(&locate(live, order).await?, order, command).await?;
+    rejection.map_or(Ok(()), |why| Err(rejections::problem(why)))
 }
 
 /// The command for a payout that the bank has already made.

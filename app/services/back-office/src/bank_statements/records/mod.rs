@@ -224,6 +224,10 @@ pub(super) struct Transfer {
     /// The clerk in whose till its payout counts.
     #[serde(default)]
     pub clerk: Option<u128>,
+    /// Whether a clerk has dismissed it after its payout was recorded. It stays open until the ledger has cancelled
+    /// that payout.
+    #[serde(default)]
+    pub is_cancelled: bool,
 }
 
 /// Links the IBAN and amount of an entry to the order for which a clerk has booked it. Only release 0.5 has written

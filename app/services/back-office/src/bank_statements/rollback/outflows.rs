@@ -19,6 +19,17 @@ use crate::bank_statements::records::{Books, Entry, Record};
 use crate::bank_statements::{debits, notices};
 
 pub(super) async fn compare(books: &Books, order: OrderId, trace: Trace) -> Result<(), Problem> {
+    for request in trace.cancelled {
+        if posting::has_payout(&books.context, order, request).await? {
+            Box::pin(posting::cancel_payout(&books.context, order, request)).await?;
+            report(
+                books,
+                order,
+                "had lost the cancellation of a payout, which is recorded again",
+            )
+            .await?;
+        }
+    }
     let recorded = Box::pin(record(books, order, trace.outflows)).await;
     // Also after a failure, because a payout ends the suspensions.
     for entry in &trace.open_debits {

@@ -20,6 +20,8 @@ pub(super) struct Trace {
     /// The claim of a finished booking that the shard may lack.
     pub booking: Option<Record<OrderBankState>>,
     pub outflows: Vec<Outflow>,
+    /// The ids of the payouts whose transfers a clerk has dismissed.
+    pub cancelled: Vec<u64>,
     /// The debits that name the order, and that are not decided for it.
     pub open_debits: Vec<Record<Entry>>,
 }
@@ -121,6 +123,9 @@ fn collect(books: &Books) -> Result<Traces, Problem> {
     })?;
     books.visit(|transfer: Record<Transfer>| {
         let content = &transfer.content;
+        if let Some(order) = transfer.order.filter(|_| content.is_cancelled) {
+            traces.entry(order).or_default().cancelled.push(request_id(&transfer));
+        }
         if let Some((order, (_, at))) = transfer.order.zip(content.file).filter(|_| content.is_debt) {
             traces.entry(order).or_default().outflows.push(Outflow {
                 source: transfer.id,
