@@ -517,6 +517,21 @@ async fn a_reversal_blocks_an_unsent_file_until_its_transfer_is_removed() {
 }
 
 #[tokio::test]
+async fn a_refund_by_hand_replaces_its_transfer_in_an_unsent_file() {
+    let office = Office::open().await;
+    let (by_hand, other) = (office.paid(1).await, office.paid(2).await);
+    office.refund(&by_hand.0).await;
+    office.refund(&other.0).await;
+    office.create_file().await.expect(201);
+    office.import(&table(&[("-50", &by_hand.1)])).await;
+    let refund = json!({"action": "refund", "order": by_hand.0});
+    office.decide("reversal", refund).await;
+    assert_eq!(office.bank().await["files"][0]["count"], 1);
+    let money = office.money(&by_hand.0);
+    assert_eq!((money.paid_out, money.owed), (Money(5_000), Money::ZERO));
+}
+
+#[tokio::test]
 async fn a_dismissed_transfer_is_owed_again_less_a_partial_reversal() {
     let office = Office::open().await;
     let order = office.paid(1).await;

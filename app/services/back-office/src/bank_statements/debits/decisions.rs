@@ -16,7 +16,7 @@ use crate::bank_statements::records::{Books, Entry, Record, Stage, Transfer};
 #[derive(Default)]
 pub(super) struct Listed {
     payments: Vec<Record<Entry>>,
-    /// Payments that wait for a payout file to be returned.
+    /// Payments that wait for a payout file to be returned, and refunds in files that are not sent.
     returns: Vec<Record<Transfer>>,
 }
 
@@ -25,7 +25,7 @@ impl Listed {
         use BankReason::{Reversal, Unfinished};
         let (mut payments, mut returns) = (books.open::<Entry>()?, books.open::<Transfer>()?);
         payments.retain(|it| ![Reversal, Unfinished].contains(&it.content.reason));
-        returns.retain(|it| !it.content.is_debt && it.content.file.is_none());
+        returns.retain(|it| it.content.is_debt == it.content.file.is_some());
         Ok(Self { payments, returns })
     }
 }
@@ -96,7 +96,7 @@ impl Decision {
     /// Takes a waiting return of exactly what is left.
     fn take_return(&mut self, case: &Case<'_>, listed: &Listed) {
         let is_meant = |it: &Record<Transfer>| {
-            it.content.is_open
+            (it.content.is_open && !it.content.is_debt)
                 && Money(it.content.cents) == self.left
                 && (self.has_order(it.order) || self.shares.is_empty() && it.party.iban == case.entry.party.iban)
         };
@@ -212,8 +212,8 @@ impl Case<'_> {
         })
     }
 
-    /// The debit as a refund by hand. It is matched with recorded payouts, then with spare payments and debts, and else
-    /// refunds an amount. `None` if it fits several orders, so that the clerk has to name one.
+    /// The debit as a refund by hand. It is matched with recorded payouts, then with spare payments, debts and
+    /// unsent transfers, and else refunds an amount. `None` if it fits several orders, so the clerk has to name one.
     ///
     /// # Errors
     /// `PRICE_CHANGED` if it pays only a part of a debt, or is more than the orders have.
@@ -250,6 +250,20 @@ impl Case<'_> {
                 decision.left = Money::ZERO;
             } else {
                 decision.take_return(self, listed);
+            }
+        }
+        if recorded < rest && owed != rest && decision.left.is_positive() {
+            // A refund that was transferred by hand leaves its unsent file, and keeps its payout.
+            let equal = listed.returns.iter().enumerate().filter_map(|(position, it)| {
+                let is_equal = it.content.is_open && it.content.is_debt && it.content.cents == debit.rest;
+                let is_own = |at: &usize| is_equal && it.order == Some(OrderId(decision.shares[*at].order));
+                orders.iter().map(|it| it.0).find(is_own).map(|at| (position, at))
+            });
+            let equal = Vec::from_iter(equal);
+            if let Some(&(position, at)) = equal.first() {
+                (decision.transfer, decision.left) = (Some(position), Money::ZERO);
+                decision.shares[at].matched += debit.rest;
+                return Ok(equal.iter().all(|it| it.1 == at).then_some(decision));
             }
         }
         // An order that was paid otherwise gets a chargeback, which also replaces a refund that waits at the provider.
@@ -311,6 +325,8 @@ impl Case<'_> {
             records.push(books.next(payment));
         }
         if let Some(transfer) = decision.transfer.map(|at| &mut listed.returns[at]) {
+            // Without its file, it is listed as a debit if the bank makes it after all.
+            transfer.content.file = None;
             transfer.close();
             records.push(books.next(transfer));
         }
