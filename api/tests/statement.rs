@@ -83,6 +83,7 @@ async fn february(server: &TestServer, season: &Season) -> String {
             request: 1,
             scope,
             pay_out: false,
+            frozen: Money::ZERO,
         };
         (order, Command::OfficeRefund(Box::new(refund)))
     };

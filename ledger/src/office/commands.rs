@@ -15,6 +15,9 @@ pub struct OfficeRefund {
     /// Whether the clerk at once pays out the part of the refund that the buyer had paid at a till. If not, that part
     /// is recorded as a debt to the buyer.
     pub pay_out: bool,
+    /// The part of the buyer's balance that a payout or withdrawal of credit must leave, as in
+    /// [`Command::UseCredit`](crate::Command::UseCredit). From cluster version 8 on.
+    pub frozen: Money,
 }
 
 /// What a clerk refunds: tickets, an amount of money, or store credit.

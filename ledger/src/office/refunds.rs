@@ -96,7 +96,11 @@ impl Ledger {
             };
         }
         let limits = self.refund_limits(order);
-        let balance = self.credit_balance(order);
+        let mut balance = self.credit_balance(order);
+        // Replicas of earlier releases do not read the amount.
+        if self.version >= version::REFUND_FACTS {
+            balance = balance.saturating_sub(refund.frozen);
+        }
         match &refund.scope {
             RefundScope::WithdrawCredit { amount } => {
                 check_amount(*amount, limits.withdraw_credit.min(balance))?;

@@ -11,12 +11,16 @@ impl Story {
         let number = |at: usize| rest[at].parse::<u64>().expect("a number");
         let command = match word {
             // `clerk o1 2 tickets 0,1 fee 5`, `clerk o1 2 amount 20 later`, `clerk o1 2 credit 50`,
-            // `clerk o1 2 withdraw 50`
+            // `clerk o1 2 withdraw 50`, `clerk o1 2 credit 50 frozen 20`
             "clerk" => Command::OfficeRefund(Box::new(OfficeRefund {
                 order: order(rest[0]),
                 clerk: BuyerId(number(1).into()),
                 request: request(rest),
                 pay_out: rest.last() != Some(&"later"),
+                frozen: match rest.get(4) {
+                    Some(&"frozen") => Money(number(5)),
+                    _ => Money::ZERO,
+                },
                 scope: match rest[2] {
                     "amount" => RefundScope::Amount {
                         amount: Money(number(3)),

@@ -57,6 +57,7 @@ fn changes_of_order(exchange: &ExchangeTickets) -> [Command; 5] {
         request: 1,
         scope: RefundScope::Amount { amount: Money(1) },
         pay_out: true,
+        frozen: Money::ZERO,
     };
     let bounce = RecordDispute {
         order,

@@ -38,7 +38,7 @@ messages! {
     Account = CreditAccount { buyer, issuer, currency }
     SplitOrder = SplitOrder { order, seats, places, part, buyer }
     ChangeBuyer = ChangeBuyer { order, from, new_order, to }
-    OfficeRefund = OfficeRefund { order, clerk, request, scope, pay_out }
+    OfficeRefund = OfficeRefund { order, clerk, request, scope, pay_out, frozen }
     PayOut = PayOut { order, clerk, request, amount, way }
     RecordDispute = RecordDispute { order, attempt, opened_s, id, status, amount, reason, earlier_reports, carried, transfer_clerk }
     RecordSuspension = RecordSuspension { order, id, cause, is_open, amount, reason, reported_at: reported_at_ms }

@@ -573,6 +573,7 @@ verify_at_turn: false,
         ("office_refund_tickets", office_refund(RefundScope::Tickets { tickets: vec![TicketId(0x7a)], fee: Money(3) })),
         ("office_refund_amount", office_refund(RefundScope::Amount { amount: Money(4) })),
         ("office_refund_credit", office_refund(RefundScope::Credit { amount: Money(5) })),
+        ("office_refund_credit_frozen", Command::OfficeRefund(Box::new(OfficeRefund { order: ORDER, clerk: BUYER, request: 2, scope: RefundScope::Credit { amount: Money(5) }, pay_out: true, frozen: Money(19) }))),
         ("office_refund_withdraw_credit", office_refund(RefundScope::WithdrawCredit { amount: Money(6) })),
         ("pay_out", Command::PayOut(Box::new(PayOut { order: ORDER, clerk: BUYER, request: 7, amount: Money(8), way: Some(OfficeWay::Card) }))),
         ("cancel_payout", Command::CancelPayout { order: ORDER, request: 7 }),
@@ -789,6 +790,7 @@ fn office_refund(scope: RefundScope) -> Command {
         request: 2,
         scope,
         pay_out: true,
+        frozen: Money::ZERO,
     }))
 }
 

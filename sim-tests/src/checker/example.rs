@@ -188,6 +188,7 @@ pub fn office_refund(scope: RefundScope, pay_out: bool) -> Command {
         request: 1,
         scope,
         pay_out,
+        frozen: Money::ZERO,
     }))
 }
 

@@ -70,6 +70,7 @@ pub fn refund(world: &mut dyn Scenario) -> Option<()> {
         request: request(world),
         scope,
         pay_out: world.rng.one_in(2),
+        frozen: Money(world.rng.one_of(&[0, 0, 0, 0, 300, u64::MAX])),
     };
     world.attempt(order.home(), Command::OfficeRefund(Box::new(refund)))
 }

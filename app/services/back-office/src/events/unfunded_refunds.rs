@@ -134,6 +134,7 @@ async fn repeat_in_shard(context: &Context, shard: ShardId, event: EventId, cler
                 request: (context.random_id() as u64).max(1),
                 scope,
                 pay_out: false,
+                frozen: Money::ZERO,
             });
             let command = outflows::check(context, order, refund).await?.into_command();
             let proposed = context.backend.propose(shard, command, context.config.limits.deadline);

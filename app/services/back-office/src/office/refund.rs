@@ -67,6 +67,7 @@ pub async fn refund(
         request: request_id(context, &caller, key),
         scope,
         pay_out: request.pay_out.unwrap_or(true),
+        frozen: Money::ZERO,
     };
     if check {
         preview(context, &record, &found, refund).await

@@ -18,11 +18,7 @@ use super::origin::read_order;
 ///
 /// # Errors
 /// An order that has granted credit cannot be read now.
-pub(crate) async fn frozen(
-    context: &Context,
-    account: Account,
-    except: Option<(EventId, OrderId)>,
-) -> Result<Money, Problem> {
+pub async fn frozen(context: &Context, account: Account, except: Option<(EventId, OrderId)>) -> Result<Money, Problem> {
     let (live, mut sum) = (context.live(), Money::ZERO);
     let except = match except {
         Some((event, id)) => Some(purchase_of(&live, event, id).await?.0),

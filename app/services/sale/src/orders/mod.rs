@@ -11,7 +11,7 @@ pub mod corrections;
 pub mod credit_balances;
 pub mod every;
 pub mod find;
-pub(crate) mod frozen_credit;
+pub mod frozen_credit;
 pub mod held_tickets;
 pub mod holder_lock;
 pub mod origin;

@@ -37,7 +37,8 @@ use self::hold::Hold;
 pub use self::outflow::{Cleared, Outflow, exempt};
 use self::outflow::{Exit, changed_amount, open_exits};
 use self::sources::Payments;
-use crate::orders::credit_balances::available;
+use crate::orders::credit_balances::balance;
+use crate::orders::frozen_credit::frozen;
 use crate::payment_notices::read_payment;
 
 /// Decides about an outflow of `order`. If only the payout of a clerk's refund is held, the refund is cleared as a
@@ -78,15 +79,15 @@ async fn decide(context: &Context, order: OrderId, outflow: Outflow, mut holds: 
     let exits = outflow.exits(context, order)?;
     holds.retain(|hold| hold.closes_any(&exits));
     holds.extend(find::holds(context, order, &exits).await?);
-    let outflow = outflow.under(holds, &exits)?;
-    if let Outflow::Refund(refund) = &outflow {
+    let mut outflow = outflow.under(holds, &exits)?;
+    if let Outflow::Refund(refund) = &mut outflow {
         check_credit(context, refund).await?;
     }
     Ok(outflow)
 }
 
-/// Refuses to turn frozen credit into money. The ledger compares the amount only with the whole balance.
-async fn check_credit(context: &Context, refund: &OfficeRefund) -> Result<(), Problem> {
+/// Refuses to turn frozen credit into money, and states it in the command, because the balance can still fall.
+async fn check_credit(context: &Context, refund: &mut OfficeRefund) -> Result<(), Problem> {
     let (amount, is_payout) = match refund.scope {
         RefundScope::Credit { amount } => (amount, true),
         RefundScope::WithdrawCredit { amount } => (amount, false),
@@ -94,7 +95,7 @@ async fn check_credit(context: &Context, refund: &OfficeRefund) -> Result<(), Pr
     };
     let found = context.read(refund.order.home(), |ledger, _| {
         let order = ledger.order(refund.order)?;
-        let is_new = ledger.preview_refund(refund).is_ok_and(|it| !it.is_empty());
+        let is_new = !ledger.preview_refund(refund).is_ok_and(|it| it.is_empty());
         // A withdrawal gives valid tickets the money back that a refund in the dashboard has taken.
         let frees_money = ledger.refunded_in_advance(order).is_positive() && !ledger.is_disputed(order.id);
         let account = ledger.granted_to(order)?;
@@ -102,7 +103,8 @@ async fn check_credit(context: &Context, refund: &OfficeRefund) -> Result<(), Pr
     })?;
     if let Some((account, event)) = found {
         let own = (!is_payout).then_some((event, refund.order));
-        let max = available(context, account, own).await?;
+        refund.frozen = Box::pin(frozen(context, account, own)).await?;
+        let max = balance(context, account)?.saturating_sub(refund.frozen);
         if amount > max {
             return Err(rejections::problem(Rejection::AmountTooHigh { max }));
         }

@@ -274,6 +274,7 @@ fn payouts_of_difference(ledger: &Ledger, order: OrderId) -> Result<Vec<Exit>, R
         request: 0,
         scope,
         pay_out: true,
+        frozen: Money::ZERO,
     };
     Ok(payouts(&ledger.preview_refund(&whole)?))
 }

@@ -150,6 +150,7 @@ async fn refund(context: &Context, order: OrderId, scope: RefundScope) -> Result
         request: (context.random_id() as u64).max(1),
         scope,
         pay_out: false,
+        frozen: Money::ZERO,
     };
     let located = context.for_order(order).await?;
     let located = located.as_ref().unwrap_or(context);

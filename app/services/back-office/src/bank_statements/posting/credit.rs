@@ -11,7 +11,7 @@ use ledger::journal::{PostingKind, Totals, unsigned};
 use ledger::orders::Order;
 use ledger::{BuyerId, Command, EventId, Ledger, Money, OrderId, Rejection};
 use sale::checkout::credit::gather_granted;
-use sale::orders::credit_balances::available;
+use sale::orders::frozen_credit::frozen;
 
 use super::{locate, propose, recorded_refund, unfinished};
 
@@ -68,13 +68,14 @@ async fn granted_from(live: &Context, first: OrderId, entry: u128) -> Result<Vec
     Ok(all)
 }
 
-fn refund(order: OrderId, clerk: BuyerId, request: u64, scope: RefundScope) -> Command {
+fn refund(order: OrderId, clerk: BuyerId, request: u64, scope: RefundScope, frozen: Money) -> Command {
     recorded_refund(OfficeRefund {
         order,
         clerk,
         request,
         scope,
         pay_out: false,
+        frozen,
     })
 }
 
@@ -100,13 +101,14 @@ pub(super) async fn withdraw(live: &Context, first: OrderId, entry: u128, clerk:
         let account = context.read(order.home(), |ledger, _| ledger.granted_to(ledger.order(order)?))?;
         let Some(account) = account else { continue };
         // Withdrawn credit becomes a debt if the money arrives again, so it must not be another order's frozen credit.
-        let balance = available(live, account, Some((granted.event, order))).await?;
-        let amount = unpaid.min(granted.amount).min(balance);
+        let kept = Box::pin(frozen(live, account, Some((granted.event, order)))).await?;
+        let balance = live.read(order.home(), |ledger, _| ledger.balances().of(account))?;
+        let amount = unpaid.min(granted.amount).min(balance.saturating_sub(kept));
         if amount.is_zero() {
             continue;
         }
         let scope = RefundScope::WithdrawCredit { amount };
-        match propose(live, order, refund(order, clerk, withdrawal_id(entry), scope)).await? {
+        match propose(live, order, refund(order, clerk, withdrawal_id(entry), scope, kept)).await? {
             None => unpaid -= amount,
             // The buyer or a concurrent request was faster.
             Some(Rejection::AmountTooHigh { .. } | Rejection::OrderExistsWithDifferentContent) => {
@@ -130,7 +132,8 @@ pub(super) async fn owe_withdrawn(live: &Context, first: OrderId, entry: u128, c
     let all = granted_from(live, first, entry).await?;
     for granted in all.iter().filter(|it| it.withdrawn.is_positive()) {
         let (order, amount) = (granted.order, granted.withdrawn);
-        let command = refund(order, clerk, withdrawal_id(entry) + 1, RefundScope::Amount { amount });
+        let scope = RefundScope::Amount { amount };
+        let command = refund(order, clerk, withdrawal_id(entry) + 1, scope, Money::ZERO);
         // Another debit of the order can prevent it. That must not keep the payment from being booked.
         if let Some(why) = propose(&locate(live, order).await?, order, command).await? {
             live.metrics.payments.count_alarm();

@@ -281,6 +281,7 @@ pub async fn pay_out(
         request: request + number,
         scope,
         pay_out: true,
+        frozen: Money::ZERO,
     };
     let (tickets, fee) = (Vec::new(), Money::ZERO);
     let of_tickets = refund(1, RefundScope::Tickets { tickets, fee });

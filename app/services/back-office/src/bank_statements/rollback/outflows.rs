@@ -144,6 +144,7 @@ async fn pay_out(books: &Books, order: OrderId, outflow: &Outflow, amount: Money
             request: new_id("refund"),
             scope: RefundScope::Amount { amount: refunded },
             pay_out: false,
+            frozen: Money::ZERO,
         };
         // No part of it may go to a payment provider, which would return the money a second time.
         let postings = context.read(order.home(), |ledger, _| ledger.preview_refund(&refund))?;
