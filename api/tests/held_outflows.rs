@@ -116,6 +116,23 @@ async fn a_payment_that_the_account_lacks_is_refunded_only_after_a_listed_replac
 }
 
 #[tokio::test]
+async fn a_refund_at_a_replaced_account_becomes_a_held_debt() {
+    let dates = Dates::new(TestServer::start().await).await;
+    let (server, olga) = (&dates.server, &dates.olga);
+    let reason = "resource_missing".to_owned();
+    *server.gateway.refunds.lock().expect("no panics") = vec![payments::GatewayAnswer::Refused { reason }];
+    refund(server, olga, &dates.order, json!({})).await.expect(202);
+    for _ in 0..1_000 {
+        if holds(server, olga, &dates.order).await != json!([]) {
+            break;
+        }
+        tokio::time::sleep(Duration::from_millis(10)).await;
+    }
+    let held = holds(server, olga, &dates.order).await;
+    assert_eq!(held, json!([["unknown_refund", true]]));
+}
+
+#[tokio::test]
 async fn a_debt_with_a_disputed_origin_is_closed_only_with_a_confirmation() {
     let dates = Dates::new(TestServer::start().await).await;
     let (server, olga) = (&dates.server, &dates.olga);

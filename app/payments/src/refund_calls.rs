@@ -20,6 +20,9 @@ use crate::without_look_up::WEBHOOK_WITHIN;
 use crate::worker::{RECORD_DEADLINE, Worker};
 use crate::{GatewayAnswer, PaymentCall, ProviderRefund, RetryTerms};
 
+/// The refusal of a refund whose payment belongs to an account that was replaced.
+const PAYMENT_MISSING: &str = "resource_missing";
+
 /// How a due call has ended.
 pub(crate) enum Sent {
     /// The answer is still to be recorded.
@@ -74,6 +77,17 @@ impl Worker<'_> {
         let (answer, refund) = self.gateway.refund_with_record(call).await;
         if answer != GatewayAnswer::Unknown {
             self.metrics.progress.record_answer();
+        }
+        if matches!(&answer, GatewayAnswer::Refused { reason } if reason == PAYMENT_MISSING) {
+            // The former account may have carried out an earlier call, of which a stopped node leaves no trace.
+            let held = ReportedRefund {
+                failure: Some(RefundError {
+                    reason: format!("{REFUND_REJECTED}the account was replaced; look at the former one"),
+                    is_final: true,
+                }),
+                ..report_of(due, "", RefundStatus::Unknown)
+            };
+            return Ok(Sent::Recorded(self.record_refund(due, held).await));
         }
         match refund {
             Some(refund) => self.record_made(due, call, refund).await,

@@ -38,11 +38,9 @@ const NO_FUNDS_TEXT: &str = "insufficient in-process funds";
 
 /// Failure reasons after which a refund is not retried. Reasons that concern disputes or a lack of funds are handled
 /// separately. The sandbox provider uses the same codes as Stripe wherever Stripe has one.
-const FINAL_REASONS: [&str; 5] = [
+const FINAL_REASONS: [&str; 4] = [
     "charge_not_refundable",
     "refund_period_expired",
-    // The payment belongs to an account that was replaced.
-    "resource_missing",
     // The refund was cancelled in the provider's dashboard.
     "merchant_request",
     PAYMENT_BOUNCED,
@@ -167,7 +165,6 @@ mod tests {
         assert!(is_abandoned("declined", 0, 9, 181));
         assert!(!is_abandoned("declined", 0, 0, 181));
         assert!(is_abandoned("insufficient_funds", 0, 9, 0));
-        assert!(is_abandoned("resource_missing", 0, 9, 0));
         // Only with four failures is the account not reconciled.
         assert!(is_abandoned("declined", 4, 9, 0));
         assert!(!is_abandoned("charge_disputed", 4, 9, 0));
