@@ -18,7 +18,7 @@ const SHARED_MESSAGES: &[(&str, &str)] = &[
          row seat sign-in sign-in-next skip sold-by stays-alone take-these tap-seats \
          to-calendar try-again wheelchair whole-hall your-seats zoom-in zoom-out",
     ),
-    ("shop/past", "link"),
+    ("shop/past", "incomplete link"),
     (
         "shop/receipt",
         "address company country for-programs look-again postcode reference town vat-id",
