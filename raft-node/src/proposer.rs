@@ -121,23 +121,21 @@ impl Proposer {
         }
     }
 
-    /// The number of commands for which the next entry waits.
-    fn awaited(&self, window: &BatchWindow) -> usize {
-        let expected = window.expected(self.queue.callers());
+    /// The number of commands for which the next entry waits, and for how long at most.
+    fn next_wait(&self, window: &BatchWindow) -> (usize, Duration) {
         let config = &self.queue.config;
-        let awaited = batch_window::awaited(expected, config.batch_window_commands_max);
-        awaited.min(config.batch_commands_max)
+        let (awaited, wait_max) = window.next_wait(self.queue.callers(), config.batch_window_commands_max);
+        (awaited.min(config.batch_commands_max), wait_max)
     }
 
     async fn next_batch(&self, window: &mut BatchWindow) -> (Vec<Bytes>, Vec<ReplyTo>) {
         let before = self.queue.wake_at(1);
-        let awaited = self.awaited(window);
-        let wait_max = batch_window::wait_max(awaited);
+        let (awaited, wait_max) = self.next_wait(window);
         loop {
             let after = self.queue.wait_for_batch(awaited, wait_max).await;
             let batch = self.queue.take_batch();
             if !batch.0.is_empty() {
-                window.closed(batch_window::has_paid(awaited, before, after));
+                window.closed(batch.0.len(), batch_window::has_paid(awaited, before, after));
                 return batch;
             }
         }
@@ -252,10 +250,10 @@ mod tests {
             (0..queued).for_each(|_| submit(&queue, ReplyTo::Discard));
             in_flight.finish(Err(ClientWriteError::ForwardToLeader(ForwardToLeader::empty())));
             assert_eq!(queue.progress().0, queued + fast, "the fast ones are back");
-            assert_eq!(proposer.awaited(&window), awaited);
+            assert_eq!(proposer.next_wait(&window).0, awaited);
 
             queue.take_batch();
-            assert_eq!(proposer.awaited(&window), 1, "callers in flight cannot send");
+            assert_eq!(proposer.next_wait(&window).0, 1, "callers in flight cannot send");
         }
     }
 }
