@@ -62,7 +62,7 @@ impl Ledger {
         self.has_dispute(order, DisputeStatus::ChargedBack)
     }
 
-    fn has_dispute(&self, order: OrderId, status: DisputeStatus) -> bool {
+    pub(super) fn has_dispute(&self, order: OrderId, status: DisputeStatus) -> bool {
         self.disputes_of(order).iter().any(|it| it.status == status)
     }
 

@@ -9,7 +9,7 @@ use crate::ids::{OrderId, TicketId};
 use crate::journal::Account;
 use crate::limits::{PROVIDER_REFERENCE_BYTES_MAX, REFUND_AMOUNT_MAX, REFUNDS_PER_ORDER_MAX};
 use crate::outcome::{Outcome, Rejection};
-use crate::payments::{Attempt, AttemptKey, AttemptState, PaymentKind, PaymentRef};
+use crate::payments::{Attempt, AttemptKey, AttemptState, DisputeStatus, PaymentKind, PaymentRef};
 use crate::state::Ledger;
 use crate::version;
 
@@ -72,6 +72,10 @@ impl Ledger {
         if adds_nothing && self.books_of(id) == before {
             self.store_refunds(id, stored.unwrap_or_default());
             return Err(Rejection::PaymentStale);
+        }
+        // If a bounce had covered this refund's claim, it covers other money now, which can be that of store credit.
+        if self.has_dispute(id, DisputeStatus::Bounced) {
+            self.on_payment_bounced(id, false);
         }
         probes::reached(probes::Mark::RefundsRecorded);
         self.payment_acceptance(id)
