@@ -5,6 +5,7 @@ use super::subject::Subject;
 use crate::command::{Command, RefundScope};
 use crate::ids::{OrderId, Timestamp};
 use crate::outcome::{Outcome, Rejection};
+use crate::payments::PaymentKind;
 use crate::state::Ledger;
 
 impl Ledger {
@@ -56,14 +57,20 @@ impl Ledger {
     }
 }
 
-/// Whether the command depends on balances of store credit, which stay in the shard and are not archived with an event.
+/// Whether the command depends on balances of store credit or on an unclaimed payment. These stay in the shard and are
+/// not archived with an event.
 fn needs_shard(command: &Command) -> bool {
-    let Command::OfficeRefund(refund) = command else {
-        return false;
-    };
-    match refund.scope {
-        RefundScope::Credit { .. } | RefundScope::WithdrawCredit { .. } => true,
-        RefundScope::Tickets { .. } | RefundScope::Amount { .. } => false,
+    match command {
+        Command::OfficeRefund(refund) => match refund.scope {
+            RefundScope::Credit { .. } | RefundScope::WithdrawCredit { .. } => true,
+            RefundScope::Tickets { .. } | RefundScope::Amount { .. } => false,
+        },
+        Command::RecordPayment { attempt, .. }
+        | Command::RecordLatePayment { attempt, .. }
+        | Command::RecordReturned { attempt, .. }
+        | Command::RecordRefund { attempt, .. }
+        | Command::AbandonRefund { attempt, .. } => PaymentKind::of(*attempt) == PaymentKind::Unclaimed,
+        _ => false,
     }
 }
 
