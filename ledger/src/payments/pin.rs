@@ -20,6 +20,16 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
+    /// Whether an attempt of the order was declined that the same request has begun.
+    fn was_declined(&self, order: OrderId, method: &str) -> bool {
+        let (_, mark) = split_mark(method);
+        let count = self.orders.get(&order).map_or(0, |it| it.attempts);
+        let mut attempts = (1..=count).filter_map(|it| self.attempt(order, it));
+        self.version >= version::PAY_REQUESTS
+            && !mark.is_empty()
+            && attempts.any(|it| it.state == AttemptState::Declined && it.rare.method().ends_with(mark))
+    }
+
     pub(crate) fn start_payment(
         &mut self,
         id: OrderId,
