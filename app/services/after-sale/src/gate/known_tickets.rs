@@ -112,8 +112,13 @@ pub(super) async fn catch_up_for_types(context: &Context, event: &EventRecord, s
 
 /// The type of a ticket; `None` if the local replica of its order lags or is missing. The doors go on without it.
 fn read_type(context: &Context, ticket: &Ticket) -> Option<u8> {
-    let read = context.read(ticket.order.home(), |ledger, _| type_at_home(ledger, ticket));
-    read.ok().flatten()
+    match context.read(ticket.order.home(), |ledger, _| type_at_home(ledger, ticket)) {
+        Ok(ticket_type) => ticket_type,
+        Err(error) => {
+            tracing::debug!(?error, "scanners lack the type of a ticket");
+            None
+        }
+    }
 }
 
 /// The type of a ticket, from the ledger of its order; `None` if that does not have the sale.
