@@ -31,8 +31,7 @@ mod totals;
 
 pub use booked::{BookedItem, BookedPayment, Booking};
 pub(crate) use cause::Cause;
-pub use posting::{Account, Posting, PostingKind};
+pub use posting::{Account, Posting, PostingKind, VoidTime};
 pub(crate) use queries::of_event;
-pub use record::VoidTime;
 pub(crate) use state::Journal;
 pub use totals::{Flow, OrderMoney, Total, Totals, unsigned};

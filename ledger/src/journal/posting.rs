@@ -175,3 +175,10 @@ impl Posting {
         self.debit.till().or(self.credit.till())
     }
 }
+
+/// The time at which tickets were returned or moved without a posting or a document, as free ones are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct VoidTime {
+    pub seats: PlaceMask,
+    pub at: Timestamp,
+}

@@ -9,7 +9,7 @@ use std::borrow::Cow;
 use probes::planted;
 
 use super::cause::Cause;
-use super::posting::{Posting, PostingKind};
+use super::posting::{Posting, PostingKind, VoidTime};
 use super::state::Before;
 use super::totals::{Flow, OrderMoney, Totals, unsigned};
 use crate::ids::*;
@@ -17,13 +17,6 @@ use crate::orders::Order;
 use crate::state::Ledger;
 use crate::version;
 use crate::{Money, PlaceMask};
-
-/// The time at which tickets were returned or moved without a posting or a document, as free ones are.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct VoidTime {
-    pub seats: PlaceMask,
-    pub at: Timestamp,
-}
 
 impl Ledger {
     /// Oldest first. Changes below cluster version 8 have none.
