@@ -73,7 +73,7 @@ impl OsDisk {
                 if let Err(error) = write_process_id(&mut file) {
                     tracing::warn!(%error, "cannot write the process id into the lock file");
                 }
-                Ok(Box::new(file))
+                Ok(Box::new(Lock(file)))
             }
             Err(std::fs::TryLockError::Error(error)) => Err(error),
             Err(std::fs::TryLockError::WouldBlock) => {
@@ -161,6 +161,18 @@ fn sync_directory(path: &Path) -> io::Result<()> {
     std::fs::File::open(path)?.sync_all()
 }
 
+/// A locked file. Closing it is not enough to unlock it: a child process that another thread is starting shares the
+/// lock until it has loaded its program.
+struct Lock(std::fs::File);
+
+impl Drop for Lock {
+    fn drop(&mut self) {
+        if let Err(error) = self.0.unlock() {
+            tracing::warn!(%error, "cannot unlock the data directory");
+        }
+    }
+}
+
 struct OsFile(std::fs::File);
 
 impl OsFile {
@@ -208,5 +220,22 @@ impl File for OsFile {
         if let Err(error) = rustix::fs::fadvise(&self.0, 0, None, rustix::fs::Advice::DontNeed) {
             tracing::debug!(%error, "cannot evict a file from the page cache");
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_copy_of_its_descriptor_does_not_keep_a_lock() {
+        let directory = tempfile::tempdir().unwrap();
+        let file = || open(&directory.path().join(LOCK), true).unwrap();
+        let lock = Lock(file());
+        lock.0.try_lock().unwrap();
+        let _inherited = lock.0.try_clone().unwrap();
+        assert!(file().try_lock().is_err());
+        drop(lock);
+        file().try_lock().unwrap();
     }
 }
