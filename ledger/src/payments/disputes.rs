@@ -288,24 +288,26 @@ impl Ledger {
         taken.fold(Money::ZERO, |sum, dispute| sum.saturating_add(dispute.amount))
     }
 
-    /// Reduces the amount of a bounced payment after a refund that was in progress has succeeded. Example: a payment of
-    /// 100 has bounced, but a refund of 30 still succeeds, so only 70 count as bounced.
+    /// Reduces the amount of a bounced payment after a refund was reported late. Example: a payment of 100 has bounced,
+    /// but a refund of 30 has succeeded, so only 70 count as bounced. `excess` is the amount of refunds that none of
+    /// the order's money accounts for.
     ///
     /// This applies only to a bounce that was reported without an amount. Such a bounce is recognized by its id, which
     /// equals the payment's reference.
-    pub(super) fn reduce_bounce(&mut self, id: OrderId) {
+    pub(super) fn reduce_bounce(&mut self, id: OrderId, excess: Money) {
         let is_bounced = |_: &&Order| self.has_dispute(id, DisputeStatus::Bounced);
         let Some(order) = self.orders.get(&id).filter(is_bounced) else {
             return;
         };
-        let excess = self.taken_from_payment(id).saturating_sub(self.unrefunded(order));
+        let unrefunded = self.unrefunded(order).saturating_sub(excess);
+        let refunded = self.taken_from_payment(id).saturating_sub(unrefunded);
         let payment = self.payments.get(order.payment_key());
         let is_open_ended = |it: &Dispute| {
             self.version < version::PROVIDER_AMOUNTS || payment.is_some_and(|paid| *paid.reference == *it.id.as_str())
         };
         let mut disputes = self.disputes.get_mut(&id).into_iter().flatten();
         if let Some(bounce) = disputes.find(|it| it.status == DisputeStatus::Bounced && is_open_ended(it)) {
-            bounce.amount = bounce.amount.saturating_sub(excess);
+            bounce.amount = bounce.amount.saturating_sub(refunded);
         }
         self.on_disputes_covered(id);
     }
@@ -314,7 +316,10 @@ impl Ledger {
     /// of 20 is pending, so the result is 70.
     fn unrefunded(&self, order: &Order) -> Money {
         let (price, _) = self.original_price(order.payment_key()).unwrap_or_default();
-        price.saturating_sub(self.sum_of_parts(order, &[AttemptState::Refunded]))
+        let twice = self.parts_of_payment(order).map(|(_, part)| part);
+        let twice = twice.filter(|it| self.version >= version::REFUND_FACTS && it.is_refunded_twice());
+        let refunded = self.sum_of_parts(order, &[AttemptState::Refunded]) + twice.map(|it| it.amount).sum::<Money>();
+        price.saturating_sub(refunded)
     }
 
     /// Deducts an order's disputes from its money, as far as they are not deducted yet. The amount comes first from

@@ -6,6 +6,7 @@ use super::attempt::{Attempt, AttemptKey, AttemptState, OrderEffect};
 use super::kind::PaymentKind;
 use super::unclaimed::unclaimed_acceptance;
 use super::{PaymentDue, PaymentResult, PaymentStep};
+use crate::Money;
 use crate::change::Change;
 use crate::command::CloseReason;
 use crate::ids::*;
@@ -204,7 +205,7 @@ impl Ledger {
             });
         }
         if effect == OrderEffect::Refunded {
-            self.reduce_bounce(id);
+            self.reduce_bounce(id, Money::ZERO);
         }
         if is_latest || !told_apart {
             self.apply_effect(id, effect, result, now);

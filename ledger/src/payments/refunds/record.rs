@@ -14,7 +14,7 @@ use crate::state::Ledger;
 use crate::version;
 
 /// What a report can change in an order, apart from its refunds.
-type Books = (Vec<Attempt>, Vec<ExchangeLink>, Vec<TicketId>, Money);
+type Books = (Vec<Attempt>, Vec<ExchangeLink>, Vec<TicketId>, [Money; 2]);
 
 impl Ledger {
     /// Whether [`Command::RecordRefunds`](crate::Command::RecordRefunds) would be anything but stale.
@@ -60,6 +60,13 @@ impl Ledger {
             Voiding::Never
         };
         self.balance_refunds(id, &report.carried, voiding);
+        // A bounce gives back the money that a refund had taken before it.
+        let disputed = self.disputed_amount(id);
+        self.reduce_bounce(id, self.excess_refunds(id));
+        if self.disputed_amount(id) < disputed {
+            self.settle_disputes(id, &report.carried);
+            self.balance_refunds(id, &report.carried, voiding);
+        }
         let undated = |it: &Refund| (it.id.clone(), it.amount, it.status, it.repetitions, it.claim);
         let is_same = |it: &[Refund]| it.iter().map(undated).eq(opening.iter().map(undated));
         // A complete report that only confirms old data can be read again at any time, and must not bring its event
@@ -114,8 +121,8 @@ impl Ledger {
         let parts = self.payments.of_order(order).map(|(_, it)| it.clone());
         let links = order.later_exchanges().copied();
         let tickets = order.tickets().filter(|_| order.is_paid());
-        let excess = self.excess_refunds(id);
-        Some((parts.collect(), links.collect(), tickets.collect(), excess))
+        let sums = [self.excess_refunds(id), self.disputed_amount(id)];
+        Some((parts.collect(), links.collect(), tickets.collect(), sums))
     }
 
     /// Replaces the stored refunds of an order. A snapshot keeps no empty list, so the ledger does not either.
@@ -237,7 +244,7 @@ impl Ledger {
                     it.rare.change_refund(|it| it.paid_by = None);
                 });
                 self.refund_ended(key);
-                self.reduce_bounce(order);
+                self.reduce_bounce(order, Money::ZERO);
                 // Refunds that are not reported yet have taken the rest.
                 if unpaid.is_positive() {
                     let rest = self.split_payment(key, unpaid, Owed, self.details_of(key), now)?;
