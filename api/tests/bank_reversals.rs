@@ -40,13 +40,19 @@ impl Office {
         assert_eq!(answer.status, 204, "{}", String::from_utf8_lossy(&answer.bytes));
     }
 
-    /// Dismisses the first transfer of the list, which has to be that of `order`.
-    pub async fn dismiss_transfer(&self, order: &str) {
+    /// Decides about the first transfer of the list, which has to be that of `order`, by the id in `field`.
+    async fn decide_transfer(&self, order: &str, field: &str, name: &str) {
         let held = self.bank().await["transfers"][0].take();
         assert_eq!(held["order_id"], order);
-        let id = held["entry_id"].as_str().expect("an id");
+        let id = held[field].as_str().expect("an id");
         let path = format!("/api/v1/organizer/bank/entries/{id}");
-        assert_eq!(self.server.post(&path, &self.olga, action("dismiss")).await.status, 204);
+        assert_eq!(self.server.post(&path, &self.olga, action(name)).await.status, 204);
+    }
+
+    /// Removes the first transfer of the list from its file, and confirms that it is unpaid.
+    pub async fn dismiss_transfer(&self, order: &str) {
+        self.decide_transfer(order, "entry_id", "dismiss").await;
+        self.decide_transfer(order, "hold_id", "dismiss").await;
     }
 
     /// A reservation that a statement has paid.
@@ -542,6 +548,29 @@ async fn a_dismissed_transfer_is_owed_again_less_a_partial_reversal() {
     office.dismiss_transfer(&order.0).await;
     let money = office.money(&order.0);
     assert_eq!((money.paid_out, money.owed), (Money::ZERO, Money(3_000)));
+}
+
+#[tokio::test]
+async fn a_transfer_that_is_removed_from_its_file_is_not_payable_again() {
+    let office = Office::open().await;
+    let order = office.paid(1).await;
+    office.refund(&order.0).await;
+    office.create_file().await.expect(201);
+    office.import(&table(&[("-20", &order.1)])).await;
+    for _ in 0..2 {
+        office.decide_transfer(&order.0, "entry_id", "dismiss").await;
+    }
+    office.decide("reversal", action("dismiss")).await;
+    office.create_file().await.refused(409, "NOTHING_OWED");
+    let bank = office.bank().await;
+    assert_eq!(bank["transfers"][0]["held_reason"], "removed");
+    assert_eq!(bank["files"], json!([]));
+
+    // The bank had the file.
+    office.decide_transfer(&order.0, "entry_id", "refund").await;
+    assert_eq!(office.bank().await["transfers"], json!([]));
+    let money = office.money(&order.0);
+    assert_eq!((money.paid_out, money.owed), (Money(5_000), Money::ZERO));
 }
 
 #[tokio::test]

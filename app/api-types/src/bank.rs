@@ -309,7 +309,7 @@ pub struct PayoutTransferView {
     /// Present if it is held.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub held_reason: Option<HeldReason>,
-    /// Present if a lost payout file may have paid it. Dismissing this id like an entry confirms that it is unpaid.
+    /// Present if a payout file may have paid it. Dismissing this id like an entry confirms that it is unpaid.
     /// Absent for roles without the right `people`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hold_id: Option<String>,
@@ -333,6 +333,8 @@ pub enum HeldReason {
     Iban,
     /// A payout file that a restore has lost may have paid it. See `hold_id`.
     Restore,
+    /// It was dismissed from its file, which the bank may have. If so, the action `refund` closes it. See `hold_id`.
+    Removed,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

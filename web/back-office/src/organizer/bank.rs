@@ -145,7 +145,12 @@ impl BankPage {
             HeldReason::Amount => b.held_amount,
             HeldReason::Iban => b.held_iban,
             HeldReason::Restore => b.held_restore,
+            HeldReason::Removed => b.held_removed,
         })
+    }
+
+    fn is_removed(&self, transfer: &PayoutTransferView) -> bool {
+        transfer.held_reason == Some(HeldReason::Removed)
     }
 
     fn offers(&self, entry: &BankEntryView, action: &str) -> bool {

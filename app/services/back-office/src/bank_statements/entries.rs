@@ -65,8 +65,8 @@ pub(crate) fn alert(context: &Context, house: HouseId) -> Result<Option<BankAler
     }))
 }
 
-/// Carries out a decision about an entry, or dismisses a notice, a hold, or a transfer that is in no file or blocks its
-/// file.
+/// Carries out a decision about an entry or a removed transfer, or dismisses a notice, a hold, or a transfer that is in
+/// no file or blocks its file.
 pub async fn resolve(
     context: &Context,
     caller: Caller,
@@ -100,20 +100,29 @@ pub async fn resolve(
     let logged =
         |action, amount: Money| Some(audit.entry(context, action, format!("{} amount {amount}", text::id(id))));
     let Some(mut entry) = books.get::<Entry>(id)?.filter(|it| it.content.rest > 0) else {
-        let transfer = books
-            .get(id)?
-            .filter(|it: &Record<Transfer>| it.content.is_open && request.action == BankAction::Dismiss);
+        let named = books.get::<Transfer>(id)?.filter(|it| it.content.is_open);
+        let is_hold = named.is_none();
+        let transfer = if is_hold {
+            files::find_removed(&books, id).await?
+        } else {
+            named
+        };
         let mut transfer = transfer.ok_or_else(unknown)?;
         context.rights(&caller).require_in(Task::People, books.house)?;
         books.catch_up_orders().await?;
-        // Without its file, it is listed as a debit if the bank makes it after all.
-        if transfer.content.file.take().is_some()
-            && files::held_by_debits(&books, vec![transfer.clone()]).await?.is_empty()
-        {
-            return Err(unknown());
+        let mut action = "bank.dismiss";
+        match request.action {
+            BankAction::Dismiss if is_hold => Box::pin(files::cancel(&books, &mut transfer)).await?,
+            BankAction::Dismiss => Box::pin(files::dismiss(&books, &mut transfer)).await?,
+            // The bank has made it, so its payout stays.
+            BankAction::Refund if !is_hold && transfer.content.is_removed => {
+                transfer.close();
+                action = "bank.refund";
+            }
+            _ => return Err(unknown()),
         }
-        Box::pin(files::dismiss(&books, &mut transfer)).await?;
-        let entry = logged("bank.dismiss", Money(transfer.content.cents));
+        let about = format!("{} amount {}", text::id(transfer.id), transfer.content.cents);
+        let entry = Some(audit.entry(context, action, about));
         let mut records = vec![books.next(&mut transfer)];
         let order = transfer.order.filter(|_| !transfer.content.is_debt);
         records.extend(note_spare(&books, order, Money(transfer.content.cents))?);

@@ -4,7 +4,8 @@
 //! again. The transfer is stored before that, so an interruption cannot lose it. A transfer that a bank would refuse is
 //! held back before its payout, and so stays a debt. A file stays listed until it is sent. If a debit puts the money of
 //! one of its transfers in doubt, it cannot be downloaded until the debit is cleared up or that transfer is removed.
-//! A transfer that a clerk dismisses is owed again, and one that was made by hand keeps its payout.
+//! The bank may have an earlier download, so a removed refund keeps its payout and stays listed. It is owed again only
+//! after a clerk has confirmed that it is unpaid.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -46,7 +47,7 @@ struct Waiting {
     transfer: Record<Transfer>,
     is_stored: bool,
     held: Option<HeldReason>,
-    /// The id by which a clerk confirms it after a restore.
+    /// The id by which a clerk confirms that it is unpaid.
     unconfirmed: Option<u128>,
 }
 
@@ -57,6 +58,7 @@ fn new_transfer<T>(id: u128, amount: Money, is_debt: bool, source: &Record<T>, r
         file: None,
         is_open: true,
         clerk: None,
+        is_removed: false,
         is_cancelled: false,
     };
     let party = BankParty {
@@ -166,9 +168,42 @@ fn obstacle(debtor: &Debtor, transfer: &Record<Transfer>) -> Option<HeldReason> 
     )
 }
 
-/// Closes a transfer that is in no file any more. Its payout is cancelled first, so the refund is owed again. The
-/// result has to be saved.
+/// The id by which a clerk confirms that a removed transfer is unpaid. It differs from the transfer's, so that a
+/// repeated removal confirms nothing.
+fn hold_id(books: &Books, transfer: &Record<Transfer>) -> u128 {
+    books.id_of(&format!("removed {}", transfer.id))
+}
+
+/// The removed transfer with this [`hold_id`].
+pub(super) async fn find_removed(books: &Books, hold: u128) -> Result<Option<Record<Transfer>>, Problem> {
+    let mut open = books.calculate(Books::open::<Transfer>).await?.into_iter();
+    Ok(open.find(|it| it.content.is_removed && hold_id(books, it) == hold))
+}
+
+/// Dismisses a transfer. A refund is only removed from its file, and a repetition leaves it so. The result has to be
+/// saved.
 pub(super) async fn dismiss(books: &Books, transfer: &mut Record<Transfer>) -> Result<(), Problem> {
+    if transfer.content.file.is_some() {
+        if !transfer.content.is_removed && held_by_debits(books, vec![transfer.clone()]).await?.is_empty() {
+            return Err(unknown());
+        }
+        if let Some(order) = transfer.order.filter(|_| transfer.content.is_debt) {
+            // Earlier releases would leave it in the file.
+            books
+                .context
+                .require_version(order.home(), version::PAYOUTS_CANCELLED)?;
+            transfer.content.is_removed = true;
+            return Ok(());
+        }
+    }
+    cancel(books, transfer).await
+}
+
+/// Closes a transfer that the bank does not make. Its payout is cancelled first, so the refund is owed again. The
+/// result has to be saved.
+pub(super) async fn cancel(books: &Books, transfer: &mut Record<Transfer>) -> Result<(), Problem> {
+    // Without its file, it is listed as a debit if the bank makes it after all.
+    (transfer.content.file, transfer.content.is_removed) = (None, false);
     let request = request_id(transfer);
     if let Some(order) = transfer.order.filter(|_| transfer.content.is_debt)
         && posting::has_payout(&books.context, order, request).await?
@@ -176,7 +211,7 @@ pub(super) async fn dismiss(books: &Books, transfer: &mut Record<Transfer>) -> R
         books
             .context
             .require_version(order.home(), version::PAYOUTS_CANCELLED)?;
-        // This fails if its file was sent meanwhile, and keeps it out of later files.
+        // This fails if it has entered a file or a statement meanwhile, and keeps it out of later files.
         transfer.content.is_cancelled = true;
         books.save(None, vec![books.next(transfer)]).await?;
         posting::cancel_payout(&books.context, order, request).await?;
@@ -203,6 +238,7 @@ impl Payouts {
     fn load_for(books: &Books, debtor: Option<&Debtor>, entries: &[Record<Entry>]) -> Result<Self, Problem> {
         let transfers = books.open::<Transfer>()?.into_iter();
         let (filed, stored): (Vec<_>, Vec<_>) = transfers.partition(|it| it.content.file.is_some());
+        let (removed, filed): (Vec<_>, Vec<_>) = filed.into_iter().partition(|it| it.content.is_removed);
         let debts = stored.iter().filter(|it| it.content.is_debt);
         let begun: BTreeSet<_> = debts.map(|it| it.order).collect();
         let due = refunds(books)?.into_iter().filter(|it| !begun.contains(&it.order));
@@ -218,6 +254,12 @@ impl Payouts {
                 });
             }
         }
+        waiting.extend(removed.into_iter().map(|transfer| Waiting {
+            unconfirmed: Some(hold_id(books, &transfer)),
+            transfer,
+            is_stored: true,
+            held: Some(HeldReason::Removed),
+        }));
         for (transfer, is_stored) in stored.into_iter().map(|it| (it, true)).chain(due.map(|it| (it, false))) {
             let held = if debited.holds(books, &transfer)? {
                 Some(HeldReason::Reversal)
@@ -411,7 +453,7 @@ async fn pay_out(context: &Context, audit: &AuditContext, transfer: &Record<Tran
 /// The transfers of a file that is not marked as sent.
 async fn transfers_of(books: &Books, file: u128) -> Result<Vec<Record<Transfer>>, Problem> {
     let mut transfers = books.calculate(Books::open::<Transfer>).await?;
-    transfers.retain(|it| it.content.file.is_some_and(|(id, _)| id == file));
+    transfers.retain(|it| !it.content.is_removed && it.content.file.is_some_and(|(id, _)| id == file));
     Ok(transfers)
 }
 

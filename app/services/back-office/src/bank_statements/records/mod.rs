@@ -224,6 +224,10 @@ pub(super) struct Transfer {
     /// The clerk in whose till its payout counts.
     #[serde(default)]
     pub clerk: Option<u128>,
+    /// Whether a clerk has removed it from later downloads of its file. The bank may have an earlier download, so it
+    /// keeps its payout and its `file` until a statement or a clerk settles that.
+    #[serde(default)]
+    pub is_removed: bool,
     /// Whether a clerk has dismissed it after its payout was recorded. It stays open until the ledger has cancelled
     /// that payout.
     #[serde(default)]
