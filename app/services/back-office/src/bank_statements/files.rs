@@ -19,7 +19,6 @@ use base::identity::Caller;
 use catalogue::text;
 use futures::future::join_all;
 use ledger::command::PayOut;
-use ledger::journal::PostingKind;
 use ledger::office::OfficeWay;
 use ledger::{Money, OrderId, Timestamp, version};
 use people::limits::BANK_RECORDS_PER_COMMAND_MAX;
@@ -82,19 +81,8 @@ pub(super) fn request_id(transfer: &Record<Transfer>) -> u64 {
     (transfer.id as u64).max(1)
 }
 
-/// Whether the ledger has the payout of a transfer.
-fn is_recorded(books: &Books, transfer: &Record<Transfer>) -> Result<bool, Problem> {
-    let Some(order) = transfer.order.filter(|_| transfer.content.is_debt) else {
-        return Ok(false);
-    };
-    books.context.read(order.home(), |ledger, _| {
-        let posted = ledger.postings_of_request(order, request_id(transfer));
-        posted.net(PostingKind::Payout) != 0
-    })
-}
-
 /// Whether a debit has taken back the money of a transfer's order, or may have. For debits of release 0.5 and dismissed
-/// ones, only the claim records that. These hold no recorded payout, which no list of debts would show again.
+/// ones, only the claim records that. These do not hold a refund that is in a file already.
 fn has_debit(books: &Books, transfer: &Record<Transfer>) -> Result<bool, Problem> {
     let Some(order) = transfer.order else {
         return Ok(false);
@@ -102,7 +90,8 @@ fn has_debit(books: &Books, transfer: &Record<Transfer>) -> Result<bool, Problem
     let is_in_ledger = books.context.read(order.home(), |ledger, _| {
         ledger.is_suspended(order) || ledger.is_disputed(order)
     })?;
-    Ok(is_in_ledger || books.claim(order)?.content.has_debit && !is_recorded(books, transfer)?)
+    let is_filed = transfer.content.is_debt && transfer.content.file.is_some();
+    Ok(is_in_ledger || !is_filed && books.claim(order)?.content.has_debit)
 }
 
 /// The IBANs that have a debit in the list, and the orders of undecided debits.
@@ -206,7 +195,8 @@ pub(super) async fn cancel(books: &Books, transfer: &mut Record<Transfer>) -> Re
     (transfer.content.file, transfer.content.is_removed) = (None, false);
     let request = request_id(transfer);
     if let Some(order) = transfer.order.filter(|_| transfer.content.is_debt)
-        && posting::has_payout(&books.context, order, request).await?
+        && let Some(paid) = posting::paid(&books.context, order).await?
+        && paid.has_payout(request)
     {
         books
             .context

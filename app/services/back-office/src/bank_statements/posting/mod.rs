@@ -37,6 +37,11 @@ impl Paid {
     pub fn has_currency(&self, currency: &str) -> bool {
         self.currency == currency.as_bytes()
     }
+
+    /// Whether the payout by transfer with this id stands.
+    pub fn has_payout(&self, request: u64) -> bool {
+        self.payouts.iter().any(|it| it.0 == request)
+    }
 }
 
 pub fn unfinished() -> Problem {
@@ -228,12 +233,6 @@ async fn record_dispute(
         }
     }
     Box::pin(carry_losses(&locate(live, order).await?, order)).await
-}
-
-/// Whether an order has the payout by transfer with this id.
-pub async fn has_payout(live: &Context, order: OrderId, request: u64) -> Result<bool, Problem> {
-    let paid = paid(live, order).await?;
-    Ok(paid.is_some_and(|it| it.payouts.iter().any(|it| it.0 == request)))
 }
 
 /// Reverses the payout of a transfer that was never sent. Repeating it changes nothing.

@@ -20,7 +20,8 @@ use crate::bank_statements::{debits, notices};
 
 pub(super) async fn compare(books: &Books, order: OrderId, trace: Trace) -> Result<(), Problem> {
     for request in trace.cancelled {
-        if posting::has_payout(&books.context, order, request).await? {
+        let paid = posting::paid(&books.context, order).await?;
+        if paid.is_some_and(|it| it.has_payout(request)) {
             Box::pin(posting::cancel_payout(&books.context, order, request)).await?;
             report(
                 books,
@@ -103,7 +104,7 @@ fn missing_payouts<'a>(paid: &Paid, outflows: &[&'a Outflow]) -> Vec<(&'a Outflo
     for &outflow in outflows {
         let amount = Money(outflow.amount.amount);
         let recorded = match outflow.kind {
-            OutflowKind::Filed { request } if paid.payouts.iter().any(|it| it.0 == request) => amount,
+            OutflowKind::Filed { request } if paid.has_payout(request) => amount,
             OutflowKind::Filed { .. } => Money::ZERO,
             OutflowKind::ByHand { .. } | OutflowKind::Reversal => {
                 let part = by_hand.min(amount);
