@@ -573,6 +573,27 @@ async fn a_transfer_that_is_removed_from_its_file_is_not_payable_again() {
     assert_eq!((money.paid_out, money.owed), (Money(5_000), Money::ZERO));
 }
 
+/// The return of a payment is rewritten as a refund that a new file has stored, but not yet paid out.
+#[tokio::test]
+async fn a_transfer_whose_payout_can_still_be_recorded_is_not_dismissed() {
+    let office = Office::open().await;
+    let order = office.paid(1).await;
+    office.import(&table(&[("50", &order.1), ("50", &order.1)])).await;
+    office.decide("repeated", action("return")).await;
+    office.refund(&order.0).await;
+    let as_refund = |content: &mut Value| {
+        if content["is_debt"] == false {
+            content["is_debt"] = json!(true);
+        }
+    };
+    assert_eq!(rewrite_records(&office.server, as_refund).await, 1);
+    let stored = office.bank().await["transfers"][0].take();
+    let id = stored["entry_id"].as_str().expect("an id");
+    let path = format!("/api/v1/organizer/bank/entries/{id}");
+    let answer = office.server.post(&path, &office.olga, action("dismiss")).await;
+    answer.refused(409, "BANK_ENTRY_CHANGED");
+}
+
 #[tokio::test]
 async fn a_transfer_stays_in_its_file_if_the_debit_that_has_held_it_was_unrelated() {
     let office = Office::open().await;

@@ -196,15 +196,20 @@ pub(super) async fn cancel(books: &Books, transfer: &mut Record<Transfer>) -> Re
     let request = request_id(transfer);
     if let Some(order) = transfer.order.filter(|_| transfer.content.is_debt)
         && let Some(paid) = posting::paid(&books.context, order).await?
-        && paid.has_payout(request)
     {
-        books
-            .context
-            .require_version(order.home(), version::PAYOUTS_CANCELLED)?;
-        // This fails if it has entered a file or a statement meanwhile, and keeps it out of later files.
-        transfer.content.is_cancelled = true;
-        books.save(None, vec![books.next(transfer)]).await?;
-        posting::cancel_payout(&books.context, order, request).await?;
+        if paid.has_payout(request) {
+            books
+                .context
+                .require_version(order.home(), version::PAYOUTS_CANCELLED)?;
+            // This fails if it has entered a file or a statement meanwhile, and keeps it out of later files.
+            transfer.content.is_cancelled = true;
+            books.save(None, vec![books.next(transfer)]).await?;
+            posting::cancel_payout(&books.context, order, request).await?;
+        } else if !transfer.content.is_cancelled && paid.money.owed == Money(transfer.content.cents) {
+            // A file that is being created can still record its payout, which no transfer would then make.
+            let detail = "its refund is still owed, so it stays listed until that is paid out";
+            return Err(Problem::new(Code::BANK_ENTRY_CHANGED, detail));
+        }
     }
     transfer.close();
     Ok(())
@@ -415,7 +420,9 @@ async fn store(
         };
         books.catch_up().await?;
         let open = books.calculate(Books::open::<Transfer>).await?;
-        let waiting = open.iter().filter(|it| it.content.file.is_none());
+        let waiting = open
+            .iter()
+            .filter(|it| it.content.file.is_none() && !it.content.is_cancelled);
         let (waiting, count) = (BTreeSet::from_iter(waiting.map(|it| it.id)), decided.len());
         decided.retain(|it| waiting.contains(&it.id));
         if decided.len() == count {
