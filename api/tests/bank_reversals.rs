@@ -548,6 +548,10 @@ async fn a_dismissed_transfer_is_owed_again_less_a_partial_reversal() {
     office.dismiss_transfer(&order.0).await;
     let money = office.money(&order.0);
     assert_eq!((money.paid_out, money.owed), (Money::ZERO, Money(3_000)));
+    // The payout stays in the till's sums, so later ones count in full after a closing.
+    let closings = office.server.get("/api/v1/organizer/closings", &office.olga).await;
+    let sums = json!([{"method": "transfer", "taken": 10_000, "returned": 5_000, "payments": 1}]);
+    assert_eq!(closings.expect(200)["open"][0]["sums"], sums);
 }
 
 #[tokio::test]

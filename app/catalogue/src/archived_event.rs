@@ -188,12 +188,13 @@ impl TillSum {
                 returned: Money::ZERO,
                 payments: 0,
             });
-            let amount = unsigned(total.amount);
             if flow.kind == PostingKind::Payment {
-                sum.taken += amount;
+                sum.taken += unsigned(total.amount);
                 sum.payments += u32::try_from(total.postings).unwrap_or(u32::MAX);
             } else {
-                sum.returned += amount;
+                // The money of a cancelled payout comes back into the till, because a closing can have the payout.
+                sum.taken += unsigned(total.reversed);
+                sum.returned += unsigned(total.amount + total.reversed);
             }
         }
         sums.into_values().collect()

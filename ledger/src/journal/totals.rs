@@ -22,6 +22,8 @@ pub struct Total {
     /// The sum of the postings less their reversals, in minor units. It can be negative only if the sum covers a period
     /// in which postings from an earlier period were reversed.
     pub amount: i128,
+    /// The sum of the reversals, in minor units.
+    pub reversed: i128,
     /// Number of postings, reversals included.
     pub postings: i64,
 }
@@ -132,23 +134,24 @@ impl Totals {
     }
 
     pub fn add(&mut self, posting: &Posting) {
-        self.change(posting.flow(), posting.signed(), 1);
+        self.change(posting.flow(), posting.signed(), -posting.signed().min(0), 1);
     }
 
     pub(super) fn remove(&mut self, posting: &Posting) {
-        self.change(posting.flow(), -posting.signed(), -1);
+        self.change(posting.flow(), -posting.signed(), posting.signed().min(0), -1);
     }
 
     /// Adds the totals of `other` to these totals. Both must be in the same currency.
     pub fn merge(&mut self, other: &Self) {
         for (flow, total) in other.flows() {
-            self.change(flow, total.amount, total.postings);
+            self.change(flow, total.amount, total.reversed, total.postings);
         }
     }
 
-    fn change(&mut self, flow: Flow, amount: i128, postings: i64) {
+    fn change(&mut self, flow: Flow, amount: i128, reversed: i128, postings: i64) {
         let total = self.0.entry(flow).or_default();
         total.amount += amount;
+        total.reversed += reversed;
         total.postings += postings;
         if *total == Total::default() {
             self.0.remove(&flow);
@@ -166,7 +169,7 @@ impl Totals {
     pub(super) fn since(&self, before: &Self) -> Vec<(Flow, i128)> {
         let mut difference = self.clone();
         for (flow, total) in before.flows() {
-            difference.change(flow, -total.amount, 0);
+            difference.change(flow, -total.amount, 0, 0);
         }
         let amounts = difference.flows().map(|(flow, total)| (flow, total.amount));
         amounts.filter(|(_, amount)| *amount != 0).collect()

@@ -23,11 +23,10 @@ type Currency = [u8; 3];
 /// A clerk, a payment method and a currency.
 pub type Key = (BuyerId, OfficeWay, Currency);
 
-/// The sums of all time never become smaller, which closings depend on. The exception is a cancelled payout by
-/// transfer: if a closing has it already, the clerk's next payouts by transfer count that much less.
+/// The sums of all time never become smaller, which closings depend on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Sum {
-    /// The money that the clerk has taken, before refunds.
+    /// The money that the clerk has taken, before refunds, and that of cancelled payouts.
     pub taken: Money,
     /// The money that the clerk has paid out.
     pub returned: Money,
