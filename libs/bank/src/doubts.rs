@@ -6,7 +6,7 @@ use jiff::civil::Date;
 use spreadsheets::Row;
 
 use crate::Iban;
-use crate::columns::Column;
+use crate::columns::{Column, is_listed};
 use crate::layout::Layout;
 use crate::mapping::{DateOrder, Mapping};
 use crate::rows::{Kind, Reader, ids_in};
@@ -22,6 +22,8 @@ const LABELS_MAX: usize = 3;
 const WATCHED_COLUMNS_MAX: usize = 32;
 /// A cell with more digits is a time, a date, an account or an id.
 const LABEL_DIGITS_MAX: usize = 3;
+/// Headings of statuses, beside those that contain `status`.
+const STATUS_HEADINGS: &str = "state statut etat estado stato zustand allapot stav tila durum";
 
 /// The order that reads all dates. If several do, it is the day first, unless another one gives more recent dates that
 /// are not after `latest`, or is the only one that stays before it.
@@ -234,6 +236,27 @@ pub(crate) fn unbooked_line<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Opti
     None
 }
 
+/// The column, line and value of the first unknown status in an unused column. A column has statuses if its heading or
+/// half of its values show that.
+pub(crate) fn unknown_status<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Option<(usize, u64, &'a str)> {
+    let (rows, has_status) = (booked(layout, reader), reader.header.best(Column::Status).is_some());
+    let columns = layout.headings.iter().enumerate();
+    let mut unused = columns.filter(|(at, _)| !reader.header.is_known(*at));
+    unused.find_map(|(at, heading)| {
+        let word = letters(heading);
+        let is_named =
+            word.contains("status") || is_listed(STATUS_HEADINGS, &word) || heading.to_lowercase().contains("статус");
+        let cells = rows.iter().map(|(row, _)| (row.line, row.text(at)));
+        let (usual, unknown): (Vec<_>, Vec<_>) = cells
+            .filter(|it| !matches!(it.1, "" | "-"))
+            .partition(|it| is_booked(it.1).is_some());
+        // Beside the status of a line, a table can have that of an address.
+        let has_statuses = is_named && !has_status || usual.len() >= unknown.len();
+        let (line, status) = unknown.first().filter(|_| has_statuses)?;
+        Some((at, *line, *status))
+    })
+}
+
 /// Whether the known headings of a table leave its directions, statuses, currency or order of dates open.
 pub(crate) fn is_doubtful(layout: &Layout, reader: &Reader<'_>, latest: Option<Date>) -> bool {
     let rows = dated(layout, reader);
@@ -258,6 +281,7 @@ pub(crate) fn is_doubtful(layout: &Layout, reader: &Reader<'_>, latest: Option<D
     let dates = Vec::from_iter(rows.iter().map(|(row, _)| reader.cell(*row, Column::Date)));
     let is_day_first = dates.iter().all(|it| date(it, DateOrder::DayFirst).is_some());
     unread.any(is_open)
+        || unknown_status(layout, reader).is_some()
         || statuses.any(|at| cells(at).any(|it| is_booked(it).is_none()))
         || is_day_first && date_order(&dates, latest) != DateOrder::DayFirst
         || has_unread_debits(layout, reader)

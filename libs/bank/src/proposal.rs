@@ -7,10 +7,10 @@ use jiff::civil::Date;
 
 use crate::Iban;
 use crate::columns::{Column, Header};
-use crate::doubts::date_order;
+use crate::doubts::{date_order, unknown_status};
 use crate::layout::Layout;
 use crate::mapping::Mapping;
-use crate::rows::ids_in;
+use crate::rows::{Reader, ids_in};
 use crate::values::{currency_in, decimal_point, iban_in, is_amount, is_booked, is_date, is_out, letters, signed};
 
 /// Parts of headings.
@@ -238,6 +238,9 @@ pub(crate) fn propose(layout: &Layout, own: Option<&Iban>, latest: Option<Date>)
         }
     }
     let mut mapping = proposal.mapping;
+    if let Some((at, ..)) = unknown_status(layout, &Reader::new(layout, &mapping, own)) {
+        mapping.columns.insert(at, Column::Status);
+    }
     mapping.dates = dates_of(layout, &mapping, latest);
     mapping
 }

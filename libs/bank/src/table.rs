@@ -10,7 +10,8 @@ use spreadsheets::{Row, Source};
 
 use crate::Iban;
 use crate::doubts::{
-    confirm_labels, has_unread_debits, is_doubtful, possible_marks, unbooked_line, unconfirmed_lines, unsigned_debit,
+    confirm_labels, has_unread_debits, is_doubtful, possible_marks, unbooked_line, unconfirmed_lines, unknown_status,
+    unsigned_debit,
 };
 use crate::layout::{Layout, rating};
 use crate::mapping::{DateOrder, Mapping};
@@ -143,6 +144,9 @@ fn read_sheet(
     }
     if let Some((line, status)) = unbooked_line(layout, &reader) {
         return Err(invalid("line", line, "status of a booked line", status));
+    }
+    if let Some((_, line, status)) = unknown_status(layout, &reader) {
+        return Err(invalid("line", line, "status", status));
     }
     let known = layout.known.as_ref().map(|_| reader_of(&by_headings));
     let earlier = Vec::from_iter(reading.earlier.iter().map(reader_of));

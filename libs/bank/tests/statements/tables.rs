@@ -161,6 +161,29 @@ fn a_declined_line_is_not_booked_because_the_column_of_its_status_is_unused() {
 }
 
 #[test]
+fn an_unknown_status_in_an_unused_column_stops_the_import() {
+    let without = "1:date,2:amount,3:reference";
+    for (heading, booked, line) in [("Step", "Completed", 4), ("Buchungsstatus", "Final", 2)] {
+        let text = format!(
+            "Date;Amount;Reference;{heading}\n12.03.2027;1200,00;REF;{booked}\n12.03.2027;-50,50;Rent;{booked}\n\
+             12.03.2027;1200,00;REF;Held"
+        );
+        let tables = open(&text);
+        assert_eq!(tables.read(Reading::default()), Err(StatementError::Unconfirmed));
+        let stored = Mapping {
+            columns: Mapping::parse_columns(without).expect("a list"),
+            ..Mapping::default()
+        };
+        let error = tables.read(as_stored(&stored)).expect_err("a refusal").to_string();
+        assert!(error.starts_with(&format!("line {line}:")), "{error}");
+        let mut proposal = tables.overview(Reading::default()).mapping;
+        assert_eq!(proposal.column_list(), format!("{without},4:status"));
+        proposal.statuses = [("final".into(), true), ("held".into(), false)].into();
+        assert_read(&tables, Some(&proposal), &text);
+    }
+}
+
+#[test]
 fn two_unknown_letters_are_proposed_as_the_direction() {
     let tables = open("When;Sum;Sign;Why\n12.03.2027;1200,00;Π;REF\n12.03.2027;50,50;Χ;Rent");
     let proposal = tables.overview(Reading::default()).mapping;
