@@ -111,7 +111,7 @@ fn wildcard(at: usize) -> String {
 }
 
 /// The unread columns in which a new phrase, digit or empty cell can mean money out, each with its confirmed labels.
-/// A column with more than [`LABELS_MAX`] has free text, and is never watched again.
+/// A column with more than [`LABELS_MAX`] has free text, in which only [`names_debit`] counts.
 fn watched_columns(layout: &Layout, reader: &Reader<'_>, mapping: &Mapping) -> Vec<(usize, BTreeSet<String>)> {
     let mut watched = Vec::new();
     let unread = (0..layout.headings.len()).filter(|at| !reader.has_direction() && !reader.header.is_read(*at));
@@ -140,11 +140,26 @@ pub(crate) fn confirm_labels(layout: &Layout, mapping: &mut Mapping) {
     }
 }
 
-/// The lines that may be unsigned debits: for each watched column the first one with a new label, and
-/// [`unmarked_line`]. A column of marks has fewer values than one of names, so its line comes before theirs.
+/// Whether a cell is a usual mark for money out, or a phrase with such a word, as `Card debit` is.
+fn names_debit(cell: &str) -> bool {
+    let mut words = cell.split(|it: char| !it.is_alphabetic()).filter(|it| it.len() > 3);
+    cell != "-" && is_out(cell) == Some(true) || words.any(|it| is_out(it) == Some(true))
+}
+
+/// The lines that may be unsigned debits: for each watched column the first one with a new label, for each other unread
+/// column the first one that names a debit, and [`unmarked_line`]. A column of marks has fewer values than one of
+/// names, so its line comes before theirs.
 pub(crate) fn unconfirmed_lines(layout: &Layout, reader: &Reader<'_>, mapping: &Mapping) -> Vec<u64> {
     let (rows, mut found) = (booked(layout, reader), Vec::new());
-    for (at, confirmed) in watched_columns(layout, reader, mapping) {
+    let watched = watched_columns(layout, reader, mapping);
+    for at in (0..layout.headings.len()).filter(|at| !reader.has_direction() && !reader.header.is_read(*at)) {
+        if watched.iter().all(|it| it.0 != at)
+            && let Some((row, _)) = rows.iter().find(|(row, _)| names_debit(row.text(at)))
+        {
+            found.push((0, row.line));
+        }
+    }
+    for (at, confirmed) in watched {
         let labels = Vec::from_iter(rows.iter().map(|(row, _)| label(at, row.text(at))));
         if let Some(first) = labels.iter().position(|it| !confirmed.contains(it)) {
             found.push((BTreeSet::from_iter(&labels).len(), rows[first].0.line));
@@ -170,14 +185,14 @@ fn unmarked_line(layout: &Layout, reader: &Reader<'_>, mapping: &Mapping) -> Opt
     Some(row.line)
 }
 
-/// The rows that a column calls debits. Empty unless it has only usual marks.
+/// The rows that a column calls debits. Empty unless it has only usual marks, or has those of both directions.
 fn marked_debits<'a>(rows: &[(Row<'a>, Option<i64>)], at: usize) -> Vec<(Row<'a>, i64)> {
     let cells = rows.iter().map(|(row, _)| row.text(at)).filter(|it| !is_blank(it));
     // Some banks write a dash into every empty cell.
-    let has_marks = cells.clone().all(|it| is_out(it).is_some()) && cells.clone().any(|it| it != "-");
-    let debits = rows
-        .iter()
-        .filter(|(row, _)| has_marks && is_out(row.text(at)) == Some(true));
+    let has_only_marks = cells.clone().all(|it| is_out(it).is_some()) && cells.clone().any(|it| it != "-");
+    let has_credits = cells.clone().any(|it| is_out(it) == Some(false));
+    let is_debit = |cell: &str| is_out(cell) == Some(true) && (has_only_marks || has_credits && cell != "-");
+    let debits = rows.iter().filter(|(row, _)| is_debit(row.text(at)));
     debits.map(|(row, amount)| (*row, amount.unwrap_or(0))).collect()
 }
 

@@ -283,7 +283,7 @@ fn a_marked_debit_is_not_money_in_because_its_column_is_unused() {
         open(&format!("When;Kind;Sum;Why\n{lines}")).read(reading(&own, Some(&mapping)))
     };
     // A negative credit does not show that debits have a sign.
-    for last in ["C;7,00;Gift", "C;-7,00;Correction"] {
+    for last in ["C;7,00;Gift", "C;-7,00;Correction", "RC;7,00;Reversal"] {
         let error = read(last).expect_err(last).to_string();
         assert_eq!(error, "line 3: `D` is no valid mark for money in");
     }
@@ -309,6 +309,34 @@ fn as_stored(mapping: &Mapping) -> Reading<'_> {
     Reading {
         mapping: Some(mapping),
         ..Reading::default()
+    }
+}
+
+#[test]
+fn a_debit_is_noticed_in_a_column_with_many_values() {
+    let table = |last: &str| {
+        let kinds = [
+            "Bank transfer",
+            "Instant transfer",
+            "Cash",
+            "Standing order",
+            "Cheque",
+            last,
+        ];
+        let lines = kinds.map(|kind| format!("\n12.03.2027;{kind};7,00;REF"));
+        open(&format!("When;Kind;Sum;Why{}", lines.concat()))
+    };
+    let mut mapping = Mapping {
+        columns: Mapping::parse_columns("1:date,3:amount,4:reference").expect("a list"),
+        ..Mapping::default()
+    };
+    table("Interest").confirm(&mut mapping);
+    assert!(table("Ada's gift").read(as_stored(&mapping)).is_ok());
+    for debit in ["D", "Outgoing transfer"] {
+        let file = table(debit);
+        assert_eq!(file.read(as_stored(&mapping)), Err(StatementError::Unconfirmed));
+        let samples = file.overview(as_stored(&mapping)).samples;
+        assert!(samples.iter().any(|it| it.cells[1] == debit));
     }
 }
 
