@@ -96,6 +96,25 @@ fn currency_codes_under_an_unknown_heading_are_not_ignored() {
 }
 
 #[test]
+fn a_column_of_currencies_is_read_although_the_mapping_lacks_it() {
+    let mapping = Mapping {
+        columns: Mapping::parse_columns("1:date,2:amount,3:reference").expect("a list"),
+        ..Mapping::default()
+    };
+    for (heading, other, expected) in [
+        ("Currency", "", "SEK"),
+        ("Valuta", "EUR", "SEK"),
+        ("Original currency", "EUR", ""),
+        ("Abroad", "", ""),
+    ] {
+        let lines = format!("12.03.2027;1200,00;REF;SEK\n12.03.2027;-50,50;Rent;{other}");
+        let tables = open(&format!("Date;Amount;Reference;{heading}\n{lines}"));
+        let statements = tables.read(as_stored(&mapping)).expect(heading);
+        assert_eq!(statements[0].entries[0].currency, expected, "{heading}");
+    }
+}
+
+#[test]
 fn references_are_found_in_every_cell_without_a_mapping() {
     for text in [
         "Data;Descrizione;Importo;Altro\n12/03/2027;Bonifico;1200,00;Ada REF\n12/03/2027;Affitto;-50,50;",
