@@ -169,10 +169,11 @@ pub(crate) async fn while_met<T>(
 fn outside_needs(record: &EventRecord, order: &Order) -> Vec<Need> {
     let applies = |need: &Need| need.exists_at(record) && (*need == Need::Adult || !order.is_by_office());
     let mut needs: Vec<Need> = Need::ALL.into_iter().filter(applies).collect();
-    needs.retain(|need| {
-        let places = places_of(order);
-        order.phase() == OrderPhase::Held && places.iter().any(|it| need.is_unmet(record, *it, &places))
-    });
+    if needs.is_empty() || order.phase() != OrderPhase::Held {
+        return Vec::new();
+    }
+    let places = places_of(order);
+    needs.retain(|need| places.iter().any(|it| need.is_unmet(record, *it, &places)));
     needs
 }
 
