@@ -64,12 +64,14 @@ impl EventCopy {
 
     /// The copy has none afterwards.
     pub fn tickets(&mut self) -> impl Iterator<Item = KnownTicket> + use<> {
-        let type_reader = self.type_reader.take();
         let sold = std::mem::take(&mut self.sold).into_iter();
-        let sold = sold.flat_map(EventTickets::list).map(move |listed| {
-            let kind = type_reader.as_ref().map_or(Some(0), |it| read_type(it, &listed.ticket));
-            KnownTicket::sold(listed, kind)
-        });
+        let sold: Vec<ListedTicket> = sold.flat_map(EventTickets::list).collect();
+        let types = match self.type_reader.take() {
+            Some(context) => read_types(&context, &sold),
+            None => vec![Some(0); sold.len()],
+        };
+        let sold = sold.into_iter().zip(types);
+        let sold = sold.map(|(listed, kind)| KnownTicket::sold(listed, kind));
         let imported = std::mem::take(&mut self.imported).into_iter();
         let reader = self.reader.take();
         sold.chain(imported.map(move |it| KnownTicket::imported(it, reader.as_ref())))
@@ -110,15 +112,24 @@ pub(super) async fn catch_up_for_types(context: &Context, event: &EventRecord, s
     }
 }
 
-/// The type of a ticket; `None` if the local replica of its order lags or is missing. The doors go on without it.
-fn read_type(context: &Context, ticket: &Ticket) -> Option<u8> {
-    match context.read(ticket.order.home(), |ledger, _| type_at_home(ledger, ticket)) {
-        Ok(ticket_type) => ticket_type,
-        Err(error) => {
-            tracing::debug!(?error, "scanners lack the type of a ticket");
-            None
+/// The type of each ticket, with one read per shard; `None` if the local replica of its order lags or is missing. The
+/// doors go on without it.
+fn read_types(context: &Context, tickets: &[ListedTicket]) -> Vec<Option<u8>> {
+    let mut types = vec![None; tickets.len()];
+    let homes: BTreeSet<ShardId> = tickets.iter().map(|it| it.ticket.order.home()).collect();
+    for home in homes {
+        let read = context.read(home, |ledger, _| {
+            for (listed, kind) in tickets.iter().zip(&mut types) {
+                if listed.ticket.order.home() == home {
+                    *kind = type_at_home(ledger, &listed.ticket);
+                }
+            }
+        });
+        if let Err(error) = read {
+            tracing::debug!(?error, "scanners lack the types of a shard's orders");
         }
     }
+    types
 }
 
 /// The type of a ticket, from the ledger of its order; `None` if that does not have the sale.
@@ -196,7 +207,7 @@ impl KnownTicket {
         })?;
         Ok(match found {
             (Some(listed), _) => {
-                let ticket_type = read_type(context, &listed.ticket);
+                let ticket_type = read_types(context, std::slice::from_ref(&listed))[0];
                 Some(Self::sold(listed, ticket_type))
             }
             (None, imported) => {

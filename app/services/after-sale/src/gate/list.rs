@@ -59,8 +59,11 @@ pub async fn gzipped_document(
     query: &DoorQuery,
 ) -> Result<Bytes, Problem> {
     let door = Door::of(context, caller, query)?;
-    let homes = context.router()?.shards().collect();
-    catch_up_for_types(context, &door.event, homes).await;
+    let (event, now) = (door.event.plan.event, context.backend.now());
+    if !door.event.details.ticket_types.is_empty() && !lists.tickets.is_fresh(event, now).await {
+        let homes = context.router()?.shards().collect();
+        catch_up_for_types(context, &door.event, homes).await;
+    }
     Ok(tickets(context, lists, &door.event).await?.gzipped.clone())
 }
 

@@ -72,6 +72,14 @@ impl<K: Hash + Eq, V: Clone + Send + 'static> SharedResults<K, V> {
         }
     }
 
+    /// Whether [`Self::get`] would return a result without a calculation. Waits for one that is under way.
+    pub async fn is_fresh(&self, key: K, now: Timestamp) -> bool {
+        let shared = self.entry(key);
+        let result = shared.lock().await;
+        let age_ms = result.as_ref().map(|(at, _)| now.0.abs_diff(at.0));
+        age_ms.is_some_and(|it| it < self.lifetime_ms)
+    }
+
     fn entry(&self, key: K) -> Shared<V> {
         let mut entries = self.entries.lock().unwrap_or_else(PoisonError::into_inner);
         if entries.len() >= self.entries_max && !entries.contains_key(&key) {
