@@ -183,7 +183,7 @@ fn type_of(
     if known.is_untyped(event) {
         *untyped = Some(ticket);
     }
-    let own = known.sold_here().filter(|_| !known.lacks_type);
+    let own = known.sold_here();
     let mut holder = Holder {
         ticket_type: own.and_then(|(ticket, kind)| shown_type(event, ticket, kind)),
         ..Holder::default()

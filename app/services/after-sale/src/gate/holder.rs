@@ -16,7 +16,7 @@ use sale::orders::answers::stored::answers_of;
 /// scanners.
 const TEST_TICKET: &str = "Test ticket";
 
-pub(crate) fn holder(places: &Places<'_>, ticket: &Ticket, ticket_type: u8) -> Holder {
+pub(crate) fn holder(places: &Places<'_>, ticket: &Ticket, ticket_type: Option<u8>) -> Holder {
     let (record, section) = (places.record(), ticket.section.section);
     let place = ticket.seat.map(|seat| places.seat(section, seat));
     let seat = place
@@ -33,8 +33,8 @@ pub(crate) fn holder(places: &Places<'_>, ticket: &Ticket, ticket_type: u8) -> H
 }
 
 /// The name of a ticket's type. Extras have none.
-pub(super) fn shown_type(record: &EventRecord, ticket: &Ticket, ticket_type: u8) -> Option<String> {
-    let name = sale::orders::type_name(record, ticket_type);
+pub(super) fn shown_type(record: &EventRecord, ticket: &Ticket, ticket_type: Option<u8>) -> Option<String> {
+    let name = sale::orders::type_name(record, ticket_type?);
     name.filter(|_| !record.plan.is_extra(ticket.section.section))
 }
 

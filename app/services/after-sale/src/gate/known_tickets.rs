@@ -152,15 +152,14 @@ pub struct KnownTicket {
     pub revision: u16,
     /// Oldest first.
     pub scans: Vec<RecordedScan>,
-    /// The local replica of the order's shard is missing, or does not have the sale yet. Scanners then get no type.
-    pub(super) lacks_type: bool,
     origin: Origin,
 }
 
 enum Origin {
     Sold {
         ticket: Ticket,
-        ticket_type: u8,
+        /// `None` if the local replica of the order's shard is missing, or does not have the sale yet.
+        ticket_type: Option<u8>,
     },
     /// With the encrypted details, and at an event with areas the section.
     Imported(Vec<u8>, Option<SectionNo>),
@@ -173,10 +172,9 @@ impl KnownTicket {
             is_void: listed.ticket.state == TicketState::Void,
             revision: listed.revision,
             scans: listed.scans,
-            lacks_type: ticket_type.is_none(),
             origin: Origin::Sold {
                 ticket: listed.ticket,
-                ticket_type: ticket_type.unwrap_or(0),
+                ticket_type,
             },
         }
     }
@@ -188,7 +186,6 @@ impl KnownTicket {
             is_void: record.ticket.is_void,
             revision: 0,
             scans: record.scans,
-            lacks_type: false,
             origin: Origin::Imported(record.ticket.details, section.map(SectionNo)),
         }
     }
@@ -219,11 +216,11 @@ impl KnownTicket {
 
     /// Whether scanners get this valid ticket without the type that it has.
     pub(super) fn is_untyped(&self, event: &EventRecord) -> bool {
-        self.lacks_type && !self.is_void && !event.details.ticket_types.is_empty()
+        matches!(self.sold_here(), Some((_, None))) && !self.is_void && !event.details.ticket_types.is_empty()
     }
 
-    /// The ticket with the number of its type; `None` if another system has sold it.
-    pub fn sold_here(&self) -> Option<(&Ticket, u8)> {
+    /// The ticket with the number of its type, if that is known; `None` if another system has sold it.
+    pub fn sold_here(&self) -> Option<(&Ticket, Option<u8>)> {
         match &self.origin {
             Origin::Sold { ticket, ticket_type } => Some((ticket, *ticket_type)),
             Origin::Imported(..) => None,
@@ -322,9 +319,6 @@ impl<'a> Opener<'a> {
                 });
                 let mut shown = holder(self.places, ticket, *ticket_type);
                 shown.name = named;
-                if known.lacks_type {
-                    shown.ticket_type = None;
-                }
                 Some(OpenedTicket {
                     holder: shown,
                     email: buyer.as_ref().map(|buyer| buyer.email.clone()),

@@ -221,7 +221,7 @@ async fn find_ticket(context: &Context, event: &EventRecord, id: TicketId) -> Re
         context.backend.catch_up(id.shard(), deadline).await?;
         known = KnownTicket::find(context, event, id)?;
     }
-    let untyped = known.as_ref().filter(|it| it.lacks_type && !it.is_void);
+    let untyped = known.as_ref().filter(|it| it.is_untyped(event));
     let Some(order) = untyped.and_then(KnownTicket::order) else {
         return Ok(known);
     };

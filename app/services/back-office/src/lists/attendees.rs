@@ -182,6 +182,7 @@ impl Tickets<'_> {
 
     fn of_buyer(&mut self, record: &EventRecord, known: &KnownTicket) -> Option<Attendee> {
         let (ticket, kind) = known.sold_here()?;
+        let kind = kind.unwrap_or(0);
         let section = ticket.section.section;
         let is_listed = self.has_extras || !record.plan.is_extra(section);
         if !is_listed || !self.filter.chosen.has(self.places, section, kind) {
