@@ -6,12 +6,14 @@ use serde_json::{Value, json};
 use test_server::server::Answer;
 
 use super::{Festival, with_returns};
+use crate::box_office::ORDERS;
 use crate::tours::id;
 
 /// Ann has two tickets for adults, and then one for a child. They can be resold.
 struct Family {
     festival: Festival,
     ann: String,
+    order: String,
     tickets: Vec<String>,
 }
 
@@ -27,9 +29,15 @@ impl Family {
         let order = festival.reserve(&ann, &[("Lawn", 3)]).await.expect(201);
         let types = festival.set_types(&ann, &order, &["Adult", "Adult", "Child"]);
         types.await.expect(200);
-        let mut paid = festival.pay(&ann, &id(&order, "order_id")).await.expect(200);
+        let order = id(&order, "order_id");
+        let mut paid = festival.pay(&ann, &order).await.expect(200);
         let tickets = serde_json::from_value(paid["ticket_ids"].take()).expect("ids");
-        Self { festival, ann, tickets }
+        Self {
+            festival,
+            ann,
+            order,
+            tickets,
+        }
     }
 
     /// Sends Ann's request with the tickets that have these indexes.
@@ -105,6 +113,22 @@ async fn of_two_simultaneous_requests_for_the_adults_tickets_one_is_refused() {
         };
         accepted.expect(status);
         assert_refused(refused);
+    }
+}
+
+#[tokio::test]
+async fn a_clerks_change_and_a_listing_do_not_both_take_an_adults_ticket() {
+    let family = Family::new().await;
+    let (server, olga) = (&family.festival.server, &family.festival.olga);
+    let path = format!("{ORDERS}/{}/move", family.order);
+    let ticket = json!({"ticket_id": family.tickets[1], "section": "Lawn", "ticket_type": "Child"});
+    let moved = server.post(&path, olga, json!({"tickets": [ticket]}));
+    let (listed, moved) = futures::future::join(family.give_up("resales", &[0], 5_000), moved).await;
+    if listed.status == 204 {
+        assert_refused(moved);
+    } else {
+        moved.expect(200);
+        assert_refused(listed);
     }
 }
 

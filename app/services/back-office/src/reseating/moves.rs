@@ -1,17 +1,21 @@
 //! Changes of seats and ticket types by the box office for tickets of a paid order.
 
+use std::collections::BTreeSet;
+
 use api_types::after_sale::{MoveAnswer, MoveQuery, MoveRequest};
 use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
 use base::{Context, rejections};
-use catalogue::text;
+use catalogue::{EventRecord, text};
 use ledger::command::{MoveTickets, MovedPrice};
 use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::office::OfficeWay;
 use ledger::orders::Order;
 use ledger::{Money, TicketId};
+use sale::mails::holders::customer_of;
+use sale::orders::holder_lock::locked;
 use sale::orders::{FoundOrder, companions, find_visible, move_answers};
 use sale::outflows::{self, Outflow};
 
@@ -32,22 +36,49 @@ pub async fn create(
     let FoundOrder::Open(order) = found else {
         return Err(Problem::new(Code::ORDER_OVER, "the order is over"));
     };
+    if check {
+        return Box::pin(change(context, caller, &audit, &record, &order, true, &request)).await;
+    }
+    // The conditions depend on the buyer's other tickets, in an exchange also on those for the new event.
+    let target = request.event_id.as_deref().and_then(text::parse_event);
+    let target = target.filter(|it| context.event(*it).is_ok_and(|it| it.organizer == record.organizer));
+    let mut holders = BTreeSet::from([(order.buyer, order.event), (customer_of(context, &order)?, order.event)]);
+    holders.extend(target.map(|event| (order.buyer, event)));
+    let holders = Vec::from_iter(holders);
+    let changed = async {
+        // The previous owner of the lock may have changed the order.
+        let current = context.read(order.id.home(), |ledger, _| ledger.order(order.id).cloned())?;
+        let current = current.as_ref().unwrap_or(&order);
+        change(context, caller, &audit, &record, current, false, &request).await
+    };
+    locked(context, &holders, Box::pin(changed)).await
+}
+
+async fn change(
+    context: &Context,
+    caller: Caller,
+    audit: &AuditContext,
+    record: &EventRecord,
+    order: &Order,
+    check: bool,
+    request: &MoveRequest,
+) -> Result<MoveAnswer, Problem> {
     let other = request.event_id.as_deref();
     if let Some(event) = other.filter(|it| text::parse_event(it) != Some(order.event)) {
-        let exchange = Exchange::new(context, caller, &record, &order, event, &request)?;
-        return Box::pin(exchange.answer(&audit, check)).await;
+        let exchange = Exchange::new(context, caller, record, order, event, request)?;
+        return Box::pin(exchange.answer(audit, check)).await;
     }
-    let seats = NewSeats::read(context, &request, &record, &order, &record)?;
-    let mut moved = move_command(&request, &seats, &order, caller);
+    let seats = NewSeats::read(context, request, record, order, record)?;
+    let mut moved = move_command(request, &seats, order, caller);
     let pay_out = request.pay_out.unwrap_or(true);
-    check_places(&order, &moved.tickets)?;
+    check_places(order, &moved.tickets)?;
     if !moved.types.is_empty() {
-        companions::check_change(&record, Some(&order), &seats.tickets, &seats.typed)?;
+        companions::check_change(record, Some(order), &seats.tickets, &seats.typed)?;
     }
-    Box::pin(seats.check_conditions(context, &record, &order, &request)).await?;
+    Box::pin(seats.check_conditions(context, record, order, request)).await?;
     // Both at the same moment: the clerk takes the difference.
     let (before, after) = context.read(order.id.home(), |ledger, _| {
-        let before = ledger.order(order.id).unwrap_or(&order).amount();
+        let before = ledger.order(order.id).unwrap_or(order).amount();
         (before, ledger.price_after_move(&moved))
     })?;
     if let MovedPrice::New { method, .. } = &mut moved.price
@@ -62,14 +93,14 @@ pub async fn create(
     }
     if check {
         outflows::preview(context, order.id, Outflow::Move(moved.clone())).await?;
-        check_in_ledgers(context, &order, &seats, &moved).await?;
+        check_in_ledgers(context, order, &seats, &moved).await?;
     } else {
-        propose(context, &audit, &order, &seats, moved).await?;
-        move_answers(context, &record, order.id).await?;
+        propose(context, audit, order, &seats, moved).await?;
+        move_answers(context, record, order.id).await?;
     }
     Ok(MoveAnswer {
-        before: Price::of(&record, before.0),
-        after: after.map(|amount| Price::of(&record, amount.0)),
+        before: Price::of(record, before.0),
+        after: after.map(|amount| Price::of(record, amount.0)),
         order_id: None,
     })
 }

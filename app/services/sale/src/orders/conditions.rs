@@ -3,7 +3,7 @@
 //!
 //! The required ticket ([`Need`]) can be in the same order, or can be a paid ticket that the buyer already holds. The
 //! ledger does not enforce these requirements (ADR 0137). This module therefore checks them again before a payment, and
-//! before a ticket is returned, resold or transferred. A holder's requests take the
+//! before a ticket is returned, resold or transferred. Holders' and clerks' requests take the
 //! [lock](super::holder_lock) from their check to their commit.
 
 use std::collections::BTreeMap;
