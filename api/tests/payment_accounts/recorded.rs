@@ -105,3 +105,19 @@ async fn only_another_id_stops_an_account_and_its_refusal_lets_another_node_take
         assert_eq!(accounts.probe().await.is_ok(), is_same);
     }
 }
+
+#[tokio::test]
+async fn a_listed_former_id_excuses_absent_payments_only_at_an_account_with_the_recorded_id() {
+    for (id, expected) in [(Some("acct_1"), true), (Some("acct_2"), false), (None, false)] {
+        let own = ScriptedGateway::new();
+        *own.account_id.lock().unwrap() = id.map(str::to_owned);
+        let mut accounts = Accounts::new(ScriptedGateway::new(), None, vec![named("opera", own, &[None])]);
+        accounts.follow(record(&with_opera("acct_1")));
+        accounts.identify().await.expect("it answers");
+        assert!(!accounts.has_replaced("opera"));
+
+        accounts.removed.push("acct_former".to_owned());
+        assert_eq!(accounts.has_replaced("opera"), expected, "{id:?}");
+        assert!(!accounts.has_replaced(DEFAULT_ACCOUNT));
+    }
+}

@@ -241,15 +241,20 @@ impl Accounts {
         is_recorded || self.removed.iter().any(|it| it == name)
     }
 
-    /// Whether `payments.removed_accounts` lists a former provider or account id, and not only names of accounts.
-    pub fn has_replaced(&self) -> bool {
+    /// Whether a payment that the account `name` lacks belongs to an account that it has replaced.
+    ///
+    /// `payments.removed_accounts` has to list a former provider or account id. That does not say which of several
+    /// accounts was replaced, so the provider's id then has to prove that the keys are those of the recorded account.
+    pub fn has_replaced(&self, name: &str) -> bool {
         let view = self.view();
+        let both = view.indexes.get(name).zip(view.recorded.get(name));
+        let is_proven = both.is_some_and(|(index, record)| view.own[*index].is_same_account(&record.settings));
         let is_name = |name: &String| {
             view.recorded
                 .iter()
                 .any(|it| it.name == *name || it.settings.name == *name)
         };
-        !self.removed.iter().all(is_name)
+        (is_proven || !view.has_named) && !self.removed.iter().all(is_name)
     }
 
     /// Returns the gateway of the account that the payment with this reference belongs to.

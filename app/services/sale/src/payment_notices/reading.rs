@@ -188,8 +188,9 @@ async fn ask(
 ) -> Result<PaymentReading, Problem> {
     let id = text::id(order.0);
     let reading = account.gateway.read_payment(&id, reference).await;
-    if reading.as_ref().is_ok_and(|it| it.is_absent) && !context.accounts.has_replaced() {
-        let detail = "the account has no such payment; check its keys, or list the former id in `removed_accounts`";
+    if reading.as_ref().is_ok_and(|it| it.is_absent) && !context.accounts.has_replaced(&account.name) {
+        let detail = "the account has no such payment; check that its keys are right and may read its id, or list \
+                      the former id in `removed_accounts`";
         return Err(Problem::new(Code::NOT_READY, detail));
     }
     reading.map_err(|why| {
