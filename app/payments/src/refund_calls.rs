@@ -18,10 +18,12 @@ use ledger::{Command, Money, Timestamp};
 use crate::refund_failure::REFUND_REJECTED;
 use crate::without_look_up::WEBHOOK_WITHIN;
 use crate::worker::{RECORD_DEADLINE, Worker};
-use crate::{GatewayAnswer, PaymentCall, ProviderRefund, RetryTerms};
+use crate::{GatewayAnswer, PaymentCall, PaymentGateway, ProviderRefund, RetryTerms};
 
 /// The refusal of a refund whose payment belongs to an account that was replaced.
 const PAYMENT_MISSING: &str = "resource_missing";
+/// The failure reason that staff see for such a refund.
+const ACCOUNT_REPLACED: &str = "the account was replaced; look at the former one";
 
 /// How a due call has ended.
 pub(crate) enum Sent {
@@ -82,7 +84,7 @@ impl Worker<'_> {
             // The former account may have carried out an earlier call, of which a stopped node leaves no trace.
             let held = ReportedRefund {
                 failure: Some(RefundError {
-                    reason: format!("{REFUND_REJECTED}the account was replaced; look at the former one"),
+                    reason: format!("{REFUND_REJECTED}{ACCOUNT_REPLACED}"),
                     is_final: true,
                 }),
                 ..report_of(due, "", RefundStatus::Unknown)
@@ -185,17 +187,25 @@ impl Worker<'_> {
             |committed| committed.index,
         )
     }
+}
 
-    /// Returns a payment that has bought nothing. A repeated key would only replay its first answer, so the refund is
-    /// looked for first.
-    pub(crate) async fn return_payment(self, call: &PaymentCall) -> GatewayAnswer {
-        let reading = self.gateway.read_payment(&call.order, &call.reference);
-        let Some(reading) = reading.await.ok().filter(|it| !it.is_absent) else {
-            return GatewayAnswer::Unknown;
-        };
-        match reading.refunds.iter().find(|it| it.key == call.key) {
-            Some(known) => known.answer(&call.reference),
-            None => self.gateway.refund(call).await,
+/// Returns a payment that has bought nothing. A repeated key would only replay its first answer, so the refund is
+/// looked for first. The payment of a replaced account is refused, so that staff see the refund and can settle it.
+pub(crate) async fn return_payment(
+    gateway: &dyn PaymentGateway,
+    call: &PaymentCall,
+    has_replaced: bool,
+) -> GatewayAnswer {
+    let reading = match gateway.read_payment(&call.order, &call.reference).await {
+        Ok(reading) if !reading.is_absent => reading,
+        Ok(_) if has_replaced => {
+            let reason = ACCOUNT_REPLACED.to_owned();
+            return GatewayAnswer::Refused { reason };
         }
+        _ => return GatewayAnswer::Unknown,
+    };
+    match reading.refunds.iter().find(|it| it.key == call.key) {
+        Some(known) => known.answer(&call.reference),
+        None => gateway.refund(call).await,
     }
 }

@@ -27,7 +27,7 @@ use super::{
 use crate::office;
 use crate::payer::split_buyer;
 use crate::provider_refund::claim_text;
-use crate::refund_calls::Sent;
+use crate::refund_calls::{Sent, return_payment};
 use crate::refund_failure::PAYMENT_BOUNCED;
 use crate::schedule::{Carried, Schedule, key};
 
@@ -84,6 +84,7 @@ async fn serve(
         shard,
         cluster: &terms.cluster,
         restored: terms.restored,
+        has_replaced: false,
         is_reconciled: &is_reconciled,
         find_payer: &*terms.find_payer,
         may_refund: &*terms.may_refund,
@@ -139,6 +140,8 @@ pub(crate) struct Worker<'a> {
     pub(crate) shard: ShardId,
     pub(crate) cluster: &'a str,
     pub(crate) restored: bool,
+    /// Whether the call is a refund at an account that [has replaced](Accounts::has_replaced) another one.
+    pub(crate) has_replaced: bool,
     /// Whether the ledgers have all refunds of the account with this name. They may not after a restore or a repair.
     pub(crate) is_reconciled: &'a (dyn Fn(&str) -> bool + Sync),
     pub(crate) find_payer: &'a FindPayer,
@@ -173,7 +176,13 @@ impl Worker<'_> {
         };
         let account = accounts.fallback_of(own).filter(|_| is_misled);
         let gateway = &*account.unwrap_or(own).gateway;
-        Worker { gateway, ..self }.carry_out(due).await
+        let has_replaced = due.step == PaymentStep::Refund && accounts.has_replaced(name);
+        let worker = Worker {
+            gateway,
+            has_replaced,
+            ..self
+        };
+        worker.carry_out(due).await
     }
 
     /// Makes one due provider call through [`Self::gateway`], and records the result.
@@ -445,6 +454,8 @@ impl Worker<'_> {
         if unsure || (due.step != PaymentStep::Authorize && due.reference.is_empty()) {
             match self.look_up(due, &call).await {
                 LookUp::Unknown => return GatewayAnswer::Unknown,
+                // The refund below is refused.
+                LookUp::Absent if self.has_replaced && due.reference.has_payment_id() => {}
                 LookUp::Absent => {
                     probes::reached(probes::Mark::PaymentUnknownToProvider);
                     if let Some(answer) = result_without_payment(due.step, has_expired) {
@@ -465,7 +476,7 @@ impl Worker<'_> {
             }
         }
         match due.step {
-            PaymentStep::Refund => self.return_payment(&call).await,
+            PaymentStep::Refund => return_payment(self.gateway, &call, self.has_replaced).await,
             step => self.make_call(step, &call).await,
         }
     }

@@ -64,3 +64,15 @@ async fn a_missing_page_fails_the_read() {
 async fn a_payment_of_another_account_is_absent() {
     assert_eq!(read_with(200, "pi_former").await, Ok(PaymentReading::absent()));
 }
+
+#[tokio::test]
+async fn the_return_of_an_absent_payment_fails_only_at_a_replaced_account() {
+    let gateway = crate::stripe::connect(&standin::settings(), Box::new(TwoPages(200)));
+    let gateway = gateway.unwrap_or_else(|error| panic!("{error}"));
+    let call = call("pi_former", false);
+    let replaced = refused("the account was replaced; look at the former one");
+    for (has_replaced, expected) in [(false, GatewayAnswer::Unknown), (true, replaced)] {
+        let answer = crate::refund_calls::return_payment(&*gateway, &call, has_replaced);
+        assert_eq!(answer.await, expected);
+    }
+}

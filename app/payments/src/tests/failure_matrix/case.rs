@@ -173,6 +173,7 @@ impl Case {
             shard: SHARD,
             cluster: CLUSTER,
             restored: self.is_restored,
+            has_replaced: false,
             is_reconciled: &|_| true,
             find_payer: &|id, _| crate::Payer {
                 id,
