@@ -190,6 +190,7 @@ fn plan() -> impl Strategy<Value = EventPlan> {
                 Layout::Seated(Grid {
                     rows,
                     seats_per_row,
+                    imported: blocked.iter().copied().skip(1).collect(),
                     blocked,
                     accessible,
                     absent,

@@ -1,7 +1,7 @@
 //! The seats and places that the valid tickets of another system occupy.
 //!
-//! Shards do not know them. The plan blocks these seats, and has each capacity without these places. Requests, copies
-//! and the details of areas and days have the full capacities.
+//! The plan blocks and marks these seats, and has each capacity without these places. Requests, copies and the details
+//! of areas and days have the full capacities.
 
 use ledger::events::{Layout, SectionPlan};
 use ledger::{SeatNo, SectionNo};
@@ -28,6 +28,7 @@ impl ImportedPlaces {
         let section = section.filter(|it| it.area.is_none());
         match section.map(|it| &mut it.layout) {
             Some(Layout::Seated(grid)) => {
+                grid.imported.clone_from(&self.seats);
                 grid.blocked.extend(&self.seats);
                 grid.blocked.sort_unstable();
                 grid.blocked.dedup();
@@ -63,13 +64,15 @@ impl EventDetails {
         self.imported_in(section).map_or(0, |it| it.deducted)
     }
 
-    /// The plan's `sections` with the places that were deducted.
+    /// The plan's `sections` with the places that were deducted. The seats stay blocked, but lose their mark.
     pub fn with_full_capacities(&self, sections: &[SectionPlan]) -> Vec<SectionPlan> {
         let mut sections = sections.to_vec();
         for imported in &self.imported {
             let section = sections.get_mut(usize::from(imported.section.0));
-            if let Some(Layout::Standing { capacity }) = section.map(|it| &mut it.layout) {
-                *capacity += imported.deducted;
+            match section.map(|it| &mut it.layout) {
+                Some(Layout::Standing { capacity }) => *capacity += imported.deducted,
+                Some(Layout::Seated(grid)) => grid.imported.clear(),
+                None => {}
             }
         }
         sections

@@ -319,9 +319,9 @@ impl SectionPlan {
     pub fn corrects(&self, before: &Self) -> bool {
         let layout = match (&self.layout, &before.layout) {
             (Layout::Seated(grid), Layout::Seated(before)) => {
-                let blocked = before.blocked.clone();
-                let grid = grid.clone();
-                *before == Grid { blocked, ..grid }
+                let mut grid = grid.clone();
+                (grid.blocked, grid.imported) = (before.blocked.clone(), before.imported.clone());
+                *before == grid
             }
             (Layout::Standing { .. }, Layout::Standing { .. }) => true,
             _ => false,
@@ -367,6 +367,9 @@ pub struct Grid {
     pub seats_per_row: u16,
     /// Seats that are not for sale, sorted.
     pub blocked: Vec<SeatNo>,
+    /// The blocked seats that tickets of another system have, sorted. Not even the box office or a promo code can take
+    /// them. From cluster version 8 on.
+    pub imported: Vec<SeatNo>,
     /// Seats for wheelchair users, sorted. Adjacent seats serve their companions.
     pub accessible: Vec<SeatNo>,
     /// The grid cells that have no seat, sorted: aisles, and the ends of short rows. Two seats with such a cell between
@@ -386,6 +389,7 @@ impl Hash for Grid {
             rows,
             seats_per_row,
             blocked,
+            imported,
             accessible,
             absent,
             best_row,
@@ -398,6 +402,9 @@ impl Hash for Grid {
         }
         if (*best_row, *behind) != (0, 0) {
             (best_row, behind).hash(state);
+        }
+        if !imported.is_empty() {
+            ("imported", imported).hash(state);
         }
     }
 }

@@ -87,7 +87,7 @@ fn valid_grid(grid: &Grid) -> bool {
         seats.windows(2).all(|pair| pair[0] < pair[1]) && seats.last().is_none_or(|last| u32::from(last.0) < cells)
     };
     (1..=SEATS_PER_SECTION_MAX).contains(&cells)
-        && [&grid.blocked, &grid.accessible, &grid.absent]
+        && [&grid.blocked, &grid.imported, &grid.accessible, &grid.absent]
             .into_iter()
             .all(|seats| listed(seats))
         && (grid.absent.len() as u32) < cells

@@ -14,6 +14,7 @@ use crate::change::Change;
 use crate::due::DueIndex;
 use crate::ids::*;
 use crate::outcome::LegSeats;
+use crate::seat_list::SeatList;
 use crate::slab::Keyed;
 
 /// The key of a ticket's leg, and the index of its seat in that leg.
@@ -174,7 +175,8 @@ impl SeatTable {
         };
         if let Some(seat) = ticket.seat {
             // The plan may have taken it out of the sale meanwhile.
-            self.unblock(ticket.section, &[seat]);
+            let seat = SeatList::new(&[seat]).expect("one seat");
+            self.make_room(ticket.section, &LegSeats::Numbered(seat));
         }
         let Some(section) = self.section(ticket.section) else {
             return false;

@@ -135,6 +135,8 @@ pub(super) struct Seated {
     /// The seats that the event's plan excludes from the sale, sorted. If an order has one of these seats, the seat
     /// gets the status blocked only when the order frees it.
     blocked: Vec<SeatNo>,
+    /// See [`Grid::imported`].
+    imported: Vec<SeatNo>,
     /// A bitmap of the section's accessible seats, whether they are available or taken. `None` if the section has no
     /// accessible seats.
     pub(super) accessible: Option<FreeRows>,
@@ -154,6 +156,7 @@ impl Seated {
             cells,
             free: empty.clone(),
             blocked: grid.blocked.clone(),
+            imported: grid.imported.clone(),
             accessible: None,
             best_row: grid.best_row,
             behind: grid.behind,
@@ -368,6 +371,11 @@ impl Section {
         seated.is_some_and(|seated| seated.blocked.binary_search(&seat).is_ok())
     }
 
+    pub(super) fn is_imported(&self, seat: SeatNo) -> bool {
+        let seated = self.seated.as_ref();
+        seated.is_some_and(|seated| seated.imported.binary_search(&seat).is_ok())
+    }
+
     /// Whether seats that are freed in this section may have to be withdrawn from the sale. In a seated section, this
     /// is the case if the plan blocks any seat. In a standing section, it is the case if the section counts more places
     /// than its planned capacity.
@@ -385,6 +393,7 @@ impl Section {
             (Layout::Seated(grid), Some(seated)) => {
                 let mut changed = std::mem::replace(&mut seated.blocked, grid.blocked.clone());
                 changed.extend(&grid.blocked);
+                seated.imported.clone_from(&grid.imported);
                 self.settle_seats(&changed);
             }
             (Layout::Standing { capacity }, None) => {
@@ -520,7 +529,7 @@ impl Section {
             seated.seats.capacity() * size_of::<Seat>()
                 + seated.cells.as_ref().map_or(0, Cells::heap_bytes)
                 + seated.free.heap_bytes()
-                + seated.blocked.capacity() * size_of::<SeatNo>()
+                + (seated.blocked.capacity() + seated.imported.capacity()) * size_of::<SeatNo>()
                 + seated.accessible.as_ref().map_or(0, FreeRows::heap_bytes)
         })
     }

@@ -34,9 +34,12 @@ impl SeatTable {
     }
 
     /// Temporarily unblocks `seats`, which the event's plan excludes from the sale, so that the command that is being
-    /// applied can hold them.
+    /// applied can hold them. The seats of imported tickets stay blocked.
     pub(crate) fn unblock(&mut self, key: SectionKey, seats: &[SeatNo]) {
         for seat in seats {
+            if self.section(key).is_some_and(|it| it.is_imported(*seat)) {
+                continue;
+            }
             let seat = SeatList::new(&[*seat]).expect("one seat");
             self.make_room(key, &LegSeats::Numbered(seat));
         }

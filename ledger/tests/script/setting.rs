@@ -75,6 +75,9 @@ impl Story {
                         ("blocked", Layout::Seated(grid)) => {
                             grid.blocked = numbers.iter().map(|seat| SeatNo(*seat as u16)).collect();
                         }
+                        ("imported", Layout::Seated(grid)) => {
+                            grid.imported = numbers.iter().map(|seat| SeatNo(*seat as u16)).collect();
+                        }
                         ("capacity", Layout::Standing { capacity }) => *capacity = numbers[0] as u32,
                         (other, _) => panic!("nothing to correct: {other}"),
                     }

@@ -29,7 +29,7 @@ messages! {
     SectionPlan = SectionPlan { shard, layout, price, tier, type_prices, area }
     Area = Area { kind, audience, opens_at: opens_at_ms, ends_at: ends_at_ms, is_added, pools }
     CapacityPool = Pool { number, capacity }
-    Grid = Seated { rows, seats_per_row, blocked, accessible, absent, best_row, behind }
+    Grid = Seated { rows, seats_per_row, blocked, imported, accessible, absent, best_row, behind }
 }
 
 numbers! {

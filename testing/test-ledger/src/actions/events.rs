@@ -117,6 +117,11 @@ pub(super) fn vary_section(world: &World, section: &mut SectionPlan) {
         Layout::Standing { capacity } => *capacity = world.rng.one_of(&[1, 4, 20, 70]),
         Layout::Seated(grid) => {
             grid.blocked = (0..3).filter(|_| world.rng.one_in(3)).map(SeatNo).collect();
+            let imported = grid
+                .blocked
+                .last()
+                .filter(|_| world.has_version(version::IMPORTED_PLACES));
+            grid.imported = imported.filter(|seat| seat.0 == 2).into_iter().copied().collect();
         }
     }
 }

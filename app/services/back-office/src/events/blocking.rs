@@ -184,6 +184,7 @@ pub(crate) fn without_imported_seats(mut record: EventRecord) -> EventRecord {
     for (section, plan) in (0..).map(SectionNo).zip(&mut record.plan.sections) {
         if let Layout::Seated(grid) = &mut plan.layout {
             grid.blocked.retain(|it| !seats.contains(&(section, *it)));
+            grid.imported.clear();
         }
     }
     let details = &mut record.details;

@@ -115,7 +115,7 @@ pub(super) fn for_office(
     Ok(plan)
 }
 
-/// Shards know the seat of an imported ticket only as blocked, which does not stop the box office or a promo code.
+/// The shard would refuse the seat of an imported ticket too, but previews and forms do not ask it.
 pub(super) fn refuse_imported(record: &EventRecord, section: SectionNo, seat: SeatNo) -> Result<(), Problem> {
     if record.details.is_imported_seat((section, seat)) {
         Err(problem_of(Rejection::SeatNotAvailable { section, seat }, record))
