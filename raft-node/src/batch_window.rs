@@ -54,7 +54,7 @@ pub(crate) struct BatchWindow {
 }
 
 impl BatchWindow {
-    /// The number of commands for which the next entry waits, and how long after the first of them at most.
+    /// The number of commands for which the next entry waits, and how long at most once the proposer has the first.
     pub(crate) fn next_wait(&self, callers: usize, all_up_to: usize) -> (usize, Duration) {
         if self.back_off_left > 0 {
             return (awaited(INDEPENDENT_COMMANDS, all_up_to), INDEPENDENT_WAIT);
