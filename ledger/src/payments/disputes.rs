@@ -17,7 +17,7 @@ use super::till::OfficeWay;
 use crate::Money;
 use crate::exchanges::CarriedMoney;
 use crate::ids::*;
-use crate::journal::Account;
+use crate::journal::{Account, PostingKind, Totals, unsigned};
 use crate::limits::{DISPUTES_PER_ORDER_MAX, PROVIDER_REFERENCE_BYTES_MAX, REFUND_REASON_BYTES_MAX};
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
@@ -322,6 +322,31 @@ impl Ledger {
         price.saturating_sub(refunded)
     }
 
+    /// The store credit that was withdrawn because the order's present reversals had left no money for it. The buyer
+    /// has borne that much of them, so it is not deducted again from a payout that is cancelled later.
+    ///
+    /// Example: of a transfer of 100, 50 became credit and 50 were paid out. A reversal of 20 withdraws 20 of the
+    /// credit. If the payout is cancelled, all 50 are owed.
+    fn credit_withdrawn_for_reversals(&self, order: &Order) -> Money {
+        let till = self.payments.get(order.payment_key()).and_then(Attempt::till);
+        if self.version < version::PAYOUTS_CANCELLED || till.is_none_or(|it| it.way != OfficeWay::Transfer) {
+            return Money::ZERO;
+        }
+        // The order's state does not tell withdrawn credit from fees.
+        let (mut totals, mut withdrawn) = (Totals::default(), Money::ZERO);
+        for posting in self.postings(order).iter() {
+            if posting.kind == PostingKind::CreditGranted && posting.is_reversal {
+                let unpaid = unsigned(totals.net(PostingKind::CreditGranted) - totals.income());
+                withdrawn += posting.amount.min(unpaid);
+            }
+            totals.add(posting);
+            if totals.net(PostingKind::Chargeback) == 0 {
+                withdrawn = Money::ZERO;
+            }
+        }
+        withdrawn
+    }
+
     /// Deducts an order's disputes from its money, as far as they are not deducted yet. The amount comes first from
     /// refunds that the buyer is still owed, and then from the payment. If the payment has bounced, the amount can also
     /// come from money that the organizer has retained, such as fees. A refund in progress is left alone unless it
@@ -334,7 +359,8 @@ impl Ledger {
             return;
         };
         let is_bounced = self.has_dispute(id, DisputeStatus::Bounced);
-        let mut left = self.uncovered_disputes(order);
+        let withdrawn = self.credit_withdrawn_for_reversals(order);
+        let mut left = self.uncovered_disputes(order).saturating_sub(withdrawn);
         let bank = if is_bounced {
             Account::Sales
         } else {

@@ -113,7 +113,7 @@ pub(super) const JOURNAL: Table = Table {
     },
     // Only paid orders have postings.
     close: None,
-    dry_run: None,
+    dry_run: Some(|ledger, order, copy| lists::copy(&ledger.journal.stored, order, &mut copy.journal.stored)),
     rewind: None,
     repair: None,
 };
