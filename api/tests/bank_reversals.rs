@@ -577,6 +577,29 @@ async fn a_transfer_that_is_removed_from_its_file_is_not_payable_again() {
     assert_eq!((money.paid_out, money.owed), (Money(5_000), Money::ZERO));
 }
 
+#[tokio::test]
+async fn a_removed_transfer_that_a_statement_shows_cannot_be_confirmed_as_unpaid() {
+    let office = Office::open().await;
+    let order = office.paid(1).await;
+    office.refund(&order.0).await;
+    office.create_file().await.expect(201);
+    office.import(&table(&[("-20", &order.1)])).await;
+    office.decide_transfer(&order.0, "entry_id", "dismiss").await;
+    office.decide("reversal", action("dismiss")).await;
+    let removed = office.bank().await["transfers"][0].take();
+    let id = catalogue::text::parse_id(removed["entry_id"].as_str().expect("an id")).expect("an id");
+
+    let text = format!("Refund {} {}", order.1, bank::transfer_mark(id));
+    assert_eq!(office.import(&table(&[("-50", &text)])).await, [0, 0, 0, 1]);
+    assert_eq!(office.bank().await["transfers"], json!([]));
+    let hold = removed["hold_id"].as_str().expect("an id");
+    let path = format!("/api/v1/organizer/bank/entries/{hold}");
+    let answer = office.server.post(&path, &office.olga, action("dismiss")).await;
+    assert_eq!(answer.status, 404);
+    let money = office.money(&order.0);
+    assert_eq!((money.paid_out, money.owed), (Money(5_000), Money::ZERO));
+}
+
 /// The return of a payment is rewritten as a refund that a new file has stored, but not yet paid out.
 #[tokio::test]
 async fn a_transfer_whose_payout_can_still_be_recorded_is_not_dismissed() {

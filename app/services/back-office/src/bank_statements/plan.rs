@@ -54,6 +54,8 @@ pub(super) struct Plan {
     pub counts: BankImport,
     /// Open payout files that the bank has carried out.
     pub sent_files: BTreeSet<u128>,
+    /// Removed transfers that the bank has made from an earlier download, by their id.
+    pub made: BTreeMap<u128, Record<Transfer>>,
 }
 
 struct Planner<'a> {
@@ -76,7 +78,7 @@ pub(super) fn plan(books: &Books, lines: &[Line]) -> Result<Plan, Problem> {
         claims: BTreeMap::new(),
         closed_transfers: BTreeSet::new(),
     };
-    let (mut counts, mut sent_files) = (BankImport::default(), BTreeSet::new());
+    let (mut counts, mut sent_files, mut made) = (BankImport::default(), BTreeSet::new(), BTreeMap::new());
     let mut equals = Equals::new();
     let (now, returnable) = (books.context.backend.now(), returnable(books, lines)?);
     let (mut results, mut unknown) = (vec![LineResult::Ignored; lines.len()], Vec::new());
@@ -92,6 +94,9 @@ pub(super) fn plan(books: &Books, lines: &[Line]) -> Result<Plan, Problem> {
             Some(id) => books.get::<Transfer>(id)?.is_some_and(|transfer| {
                 let file = transfer.content.file.filter(|_| transfer.content.is_open);
                 sent_files.extend(file.map(|(id, _)| id));
+                if file.is_some() && transfer.content.is_removed {
+                    made.insert(id, transfer.clone());
+                }
                 transfer.content.file.is_some()
             }),
             // A bank can book a lost payout file as one debit that names none of its transfers.
@@ -159,6 +164,7 @@ pub(super) fn plan(books: &Books, lines: &[Line]) -> Result<Plan, Problem> {
         results,
         counts,
         sent_files,
+        made,
     })
 }
 
