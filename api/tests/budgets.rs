@@ -61,6 +61,9 @@ async fn wrong_promo_codes_have_one_budget_over_all_routes() {
         assert!(refused.headers.contains_key("retry-after"));
         refused.refused(429, "VOUCHER_TRIES_MAX");
     }
+    let tagged = server.sign_in("ann+2@example.org").await;
+    let refused = show_code(&server, &event, "VIP1999", &tagged, 2).await;
+    refused.refused(429, "VOUCHER_TRIES_MAX");
     let bob = server.sign_in("bob@example.org").await;
     show_code(&server, &event, "VIP1999", &bob, 1).await.expect(200);
 }

@@ -22,9 +22,11 @@ pub struct CodeTries {
 }
 
 impl CodeTries {
+    /// The accounts of one mailbox share a budget, because a further +tag costs nothing.
     pub fn of(caller: &Caller) -> Self {
+        let person = caller.address.mailbox.unwrap_or(caller.person);
         Self {
-            sender: Some(sender_of(caller)),
+            sender: Some(sender_of(&Caller { person, ..*caller })),
             connection: None,
         }
     }
