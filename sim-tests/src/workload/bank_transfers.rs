@@ -242,15 +242,19 @@ impl<D: Endpoint> BuyerClient<D> {
         // The query differs from that of the other debits, because it is part of the idempotency key.
         let import = format!("{BANK}/statements?columns=2:amount,1:date,3:direction,4:reference");
         self.ask_bank("POST", &import, &file).await;
-        let listed = self.ask_bank("GET", BANK, &Value::Null).await?;
-        let all = listed["transfers"]
-            .as_array()?
-            .iter()
-            .chain(listed["entries"].as_array()?);
-        let own = all.filter(|it| it["order_id"] == awaited.order.order);
-        for id in Vec::from_iter(own.filter_map(|it| it["entry_id"].as_str())) {
-            let path = format!("{BANK}/entries/{id}");
-            self.ask_bank("POST", &path, &json!({"action": "dismiss"})).await;
+        // A transfer that is removed from its file gets a hold, whose dismissal confirms that it is unpaid.
+        for field in ["entry_id", "hold_id"] {
+            let listed = self.ask_bank("GET", BANK, &Value::Null).await?;
+            let all = listed["transfers"]
+                .as_array()?
+                .iter()
+                .chain(listed["entries"].as_array()?);
+            let own = all.filter(|it| it["order_id"] == awaited.order.order);
+            let own = own.filter(|it| field == "entry_id" || it["held_reason"] == "removed");
+            for id in Vec::from_iter(own.filter_map(|it| it[field].as_str())) {
+                let path = format!("{BANK}/entries/{id}");
+                self.ask_bank("POST", &path, &json!({"action": "dismiss"})).await;
+            }
         }
         Some(())
     }
