@@ -249,6 +249,42 @@ async fn a_point_in_time_is_restored_without_people_who_were_erased_later() {
     }
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_earlier_time_of_a_manual_backup_lacks_what_the_backup_has_as_erased_or_withdrawn() {
+    let root = tempfile::tempdir().expect("a directory");
+    let provider = TestProvider::start().await;
+    let mut nodes = configs(&root.path().join("old"), 1, provider.address);
+    nodes[0].raft = Default::default();
+    let config = nodes[0].clone();
+    let old = TestCluster::start_new(nodes).await;
+    let (admin, backup) = (config.admin.to_string(), root.path().join("manual"));
+    let ann = sign_in(&old, "ann@example.org").await;
+    let staff =
+        async |verb: &str, email: &str| succeed(&["staff", verb, email, "--role", "operator", "--admin", &admin]).await;
+    staff("add", "olga@example.org").await;
+    staff("add", "otto@example.org").await;
+    let time = next_second().await;
+    let time = Timestamp::from_second(time).expect("the present").to_string();
+    next_second().await;
+    staff("remove", "otto@example.org").await;
+    let headers = bearer(ann["token"].as_str().expect("a token"));
+    let erase = Request {
+        method: "DELETE",
+        ..Request::get("/api/v1/me").with_headers(&headers)
+    };
+    assert_eq!(call(config.http, &erase).await.0, 204);
+    succeed(&["backup", "create", "--to", text(&backup), "--admin", &admin]).await;
+    old.stop().await;
+
+    let new = successor_configs(&root.path().join("new"), 1, &config, provider.address);
+    let file = root.path().join("node.toml");
+    fs::write(&file, toml::to_string(&new[0]).expect("plain data")).expect("written");
+    let restore = ["backup", "restore", "--from", text(&backup), "--config", text(&file)];
+    let said = succeed(&[&restore[..], &["--time", &time, "--erased", "none"]].concat()).await;
+    assert!(said.contains(", 1 erased people"), "{said}");
+    assert!(said.contains("olga@") && !said.contains("otto@"), "{said}");
+}
+
 /// Each node reaches the store through a link of its own. At first, a file is in the place of each link.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn another_node_steps_in_while_the_leader_cannot_reach_the_store() {

@@ -10,10 +10,10 @@ use axum::{Extension, Json};
 use base::identity::Role;
 use base::people::profile::Profile;
 use catalogue::backend::SYSTEM;
-use ledger::BuyerId;
+use ledger::{BuyerId, Timestamp};
 use locale::Language;
 use people::address::Address;
-use people::{PeopleCommand, PeopleRejection, Roles, StaffRole};
+use people::{PeopleCommand, PeopleRejection, Revocation, Roles, StaffRole};
 use serde::{Deserialize, Serialize};
 
 use super::access::Identity;
@@ -63,6 +63,22 @@ pub struct RevokedView {
 pub enum ErasedEntry {
     Person(ErasedView),
     Consent(RevokedView),
+}
+
+impl ErasedEntry {
+    /// The entries for these erasures and revocations.
+    pub fn list(erased: Vec<(BuyerId, Timestamp)>, revoked: Vec<Revocation>) -> Vec<Self> {
+        let erased = erased.into_iter().map(|(person, at)| ErasedView {
+            person_id: catalogue::text::id(person.0),
+            erased_at: catalogue::text::time(at),
+        });
+        let revoked = revoked.into_iter().map(|it| RevokedView {
+            person_id: catalogue::text::id(it.person.0),
+            house_id: catalogue::text::id(it.house.0),
+            revoked_at: catalogue::text::time(it.at),
+        });
+        erased.map(Self::Person).chain(revoked.map(Self::Consent)).collect()
+    }
 }
 
 #[derive(Deserialize)]
@@ -174,21 +190,10 @@ pub(super) async fn erased(State(admin): State<Arc<Admin>>, Query(query): Query<
     // With retention periods the list is long, so it is formatted without the lock.
     let people = &admin.replicas.people;
     let erased = people.read(|people, _, _| Vec::from_iter(people.erased()));
-    let erased = erased.into_iter().map(|(person, at)| ErasedView {
-        person_id: catalogue::text::id(person.0),
-        erased_at: catalogue::text::time(at),
-    });
     let revoked = if query.revocations {
         people.read(|people, _, _| Vec::from_iter(people.revocations()))
     } else {
         Vec::new()
     };
-    let revoked = revoked.into_iter().map(|it| RevokedView {
-        person_id: catalogue::text::id(it.person.0),
-        house_id: catalogue::text::id(it.house.0),
-        revoked_at: catalogue::text::time(it.at),
-    });
-    let erased = erased.map(ErasedEntry::Person);
-    let entries = Vec::from_iter(erased.chain(revoked.map(ErasedEntry::Consent)));
-    Json(entries).into_response()
+    Json(ErasedEntry::list(erased, revoked)).into_response()
 }

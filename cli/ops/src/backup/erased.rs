@@ -24,6 +24,7 @@ use crate::admin_client::AdminClient;
 /// Entries in one command, which may have 1 MiB.
 const PER_COMMAND_MAX: usize = 10_000;
 
+#[derive(Clone)]
 pub struct ErasedPeople(Vec<ErasedEntry>);
 
 impl ErasedPeople {
@@ -31,6 +32,12 @@ impl ErasedPeople {
     pub async fn fetch(admin: &str) -> Result<Self, BackupError> {
         let client = AdminClient::new(admin)?;
         Ok(Self(client.get_json("/admin/erased?revocations=true").await?))
+    }
+
+    /// The list that a state has itself.
+    pub(super) fn of(state: &ClusterState) -> Self {
+        let people = &state.replicas.people;
+        Self(people.read(|it, _, _| ErasedEntry::list(it.erased().collect(), it.revocations().collect())))
     }
 
     /// Reads a list that [`Self::write`] wrote. `none` is an empty one.

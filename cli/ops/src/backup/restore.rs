@@ -93,7 +93,18 @@ pub async fn restore(
     }
     let mut state = chain.load()?;
     check_secret(&configs[0], &state)?;
+    let entry = audit_entry(
+        configs[0].cluster_id,
+        RESTORE_ACTION,
+        format!("from a backup of cluster {}", manifest.cluster_id),
+    );
+    let (mut grants, mut erased) = (grants.to_vec(), erased.cloned());
     if let Some(at) = at {
+        // The end of the backup is later too, and a manual one may have no lists beside it. Its grants are compared
+        // with those of a raised state.
+        raise(&mut state, &entry)?;
+        grants.push(Grants::of(&state));
+        erased = erased.map(|given| ErasedPeople::union(vec![given, ErasedPeople::of(&state)]));
         state = restore_point::load(&chain, at)?;
         chain.check_complete(&state)?;
     }
@@ -116,24 +127,19 @@ pub async fn restore(
         violation: violation_of(group).cloned(),
     });
     let groups = restored.collect();
-    let entry = audit_entry(
-        configs[0].cluster_id,
-        RESTORE_ACTION,
-        format!("from a backup of cluster {}", manifest.cluster_id),
-    );
     let files = chain.files();
     // Before the other sessions of staff are forgotten, so that the tokens of these people end at once.
     raise(&mut state, &entry)?;
-    Grants::apply_later(grants, &mut state)?;
+    Grants::apply_later(&grants, &mut state)?;
     set_origin_cluster(&mut state, &files, manifest.lineage, &entry)?;
     let secrets = people_secrets(&configs[0])?;
-    if let Some(erased) = erased {
+    if let Some(erased) = &erased {
         erased.apply(&mut state, &secrets)?;
     }
     if !lagging_shards.is_empty() {
         place_members(&mut state, &configs[0])?;
     }
-    let source = describe_source(&chain, at, erased);
+    let source = describe_source(&chain, at, erased.as_ref());
     let origin = origin_of(&state, &configs[0], source);
     let (access, admin) = (Access::of(&state, &secrets), first_admin(&state, &secrets));
     let contents = Contents {
