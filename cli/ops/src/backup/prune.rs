@@ -67,12 +67,9 @@ impl Store<'_> {
             if !is_due && !is_short(sizes[index..].iter().sum())? {
                 break;
             }
-            // Newest first: what an interruption leaves of a chain can still be restored.
-            for name in chain {
-                delete(&self.location(name)).await?;
-            }
-            deleted += chain.len();
-            given_up += if is_expired(chain) { 0 } else { chain.len() };
+            let count = delete_chain(self.root, chain).await?;
+            deleted += count;
+            given_up += if is_expired(chain) { 0 } else { count };
         }
         Ok(given_up)
     }
@@ -93,6 +90,10 @@ impl Store<'_> {
         let Some(oldest) = oldest.filter(|oldest| last.id.at < oldest.id.at) else {
             return Ok(());
         };
+        let chains = chains(former);
+        if is_deleted(place, &chains[chains.len() - 1]).await? {
+            return Ok(());
+        }
         let newest = first_complete(self.root, names).await?.unwrap_or(oldest);
         for reads_files in [false, true] {
             for end in [newest, oldest] {
@@ -102,8 +103,11 @@ impl Store<'_> {
                 }
             }
         }
-        for name in chains(former).concat().iter().take(DELETIONS_MAX) {
-            delete(&place.join(&name.to_string())).await?;
+        let mut deleted = 0;
+        for chain in &chains {
+            if deleted < DELETIONS_MAX {
+                deleted += delete_chain(place, chain).await?;
+            }
         }
         Ok(())
     }
@@ -273,10 +277,37 @@ fn if_readable<T>(read: Result<T, BackupError>) -> Result<Option<T>, BackupError
     }
 }
 
+/// Whether a bucket lists only the folders of a deleted chain, as MinIO does while it keeps old versions.
+async fn is_deleted(place: &Location, chain: &[ScheduledName]) -> Result<bool, BackupError> {
+    if matches!(place, Location::Dir(_)) {
+        return Ok(false);
+    }
+    for end in [chain[0], chain[chain.len() - 1]] {
+        if !place.join(&end.to_string()).list().await?.files.is_empty() {
+            return Ok(false);
+        }
+    }
+    Ok(true)
+}
+
+/// Returns the number of backups that still had files. Folders can outlast them, and must not use up [`DELETIONS_MAX`].
+async fn delete_chain(place: &Location, chain: &[ScheduledName]) -> Result<usize, BackupError> {
+    let mut deleted = 0;
+    if !is_deleted(place, chain).await? {
+        // Newest first: what an interruption leaves of a chain can still be restored.
+        for name in chain {
+            deleted += usize::from(delete(&place.join(&name.to_string())).await?);
+        }
+    }
+    Ok(deleted)
+}
+
 /// Deletes a backup, beginning with the file that marks it as complete. Files that no backup has are left alone.
-pub(super) async fn delete(backup: &Location) -> Result<(), BackupError> {
+/// Returns whether it had any files.
+pub(super) async fn delete(backup: &Location) -> Result<bool, BackupError> {
     let mut files = backup.list().await?.files;
     files.retain(|name| manifest::is_file_name(name) || name.starts_with(server::durable_file::PARTIAL));
     files.sort_by_key(|name| name != HASH_FILE);
-    backup.delete(&files).await
+    backup.delete(&files).await?;
+    Ok(!files.is_empty())
 }

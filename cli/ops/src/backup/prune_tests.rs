@@ -155,6 +155,27 @@ async fn only_whole_chains_expire_and_never_the_last_verified_one() {
 }
 
 #[tokio::test]
+async fn the_folders_of_deleted_backups_do_not_stop_pruning() {
+    let (dir, local, _) = store(&[]);
+    let bucket = Location::Bucket(Bucket::in_memory());
+    for at in [200, 300] {
+        let backup = write(dir.path(), at, at, Has::Logs);
+        let copy = bucket.join(&name(at, at).to_string());
+        for file in Location::Dir(backup.clone()).list().await.expect("listed").files {
+            copy.put(&file, &backup.join(&file)).await.expect("stored");
+        }
+    }
+    for root in [local, bucket] {
+        for at in 1..=100 {
+            let foreign = root.join(&name(at, 1).to_string()).join("thumbnails");
+            foreign.write("index", Vec::new()).await.expect("stored");
+        }
+        let (left, given_up) = prune(&root, &job(300), usize::MAX).await;
+        assert_eq!((left[100..].to_vec(), given_up), (vec![300], 0), "{root}");
+    }
+}
+
+#[tokio::test]
 async fn with_a_doubtful_clock_nothing_expires_but_a_short_disk_gives_up_the_oldest_chains() {
     let (_dir, root, _) = store(&[Has::Logs; 4]);
     let mut job = Job {
