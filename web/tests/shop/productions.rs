@@ -197,6 +197,42 @@ async fn questions_that_a_protected_date_refuses_are_not_blamed_on_its_tickets()
 }
 
 #[tokio::test]
+async fn a_category_of_a_ticket_type_for_all_dates_leaves_their_other_categories() {
+    let server = TestServer::start().await;
+    let date = async |day: u8, of: Option<&str>, sections: &[&str]| {
+        let section =
+            |name: &&str| json!({"name": name, "rows": 1, "seats_per_row": 8, "price": 6000, "type_prices": [1000]});
+        let change = |event: &mut Value| {
+            event["about"] = json!({"starts_at": format!("2040-07-0{day}T18:00:00Z"), "time_zone": "UTC"});
+            event["date_of"] = json!(of);
+            event["ticket_types"] = json!([{"name": "Full"}, {"name": "Reduced"}]);
+            event["sections"] = sections.iter().map(section).collect();
+        };
+        server.event(change).await
+    };
+    let first = date(1, None, &["Box", "Stalls", "Circle"]).await;
+    let gala = date(2, Some(&first), &["Box", "Stalls", "Circle", "Lawn"]).await;
+    let mut olga = organizer(&server, "olga").await;
+    let form = |id: &str| format!("/organizer/events/{id}/ticket-types?edit=1");
+    let page = olga.open(&form(&gala)).await;
+    olga.press(&page, "Save", &[("excluded-0", "1")]).await;
+    let sold_at_gala = async || {
+        let event = server.get(&format!("/api/v1/events/{gala}"), "").await.expect(200);
+        [0, 1, 2, 3].map(|at| event["sections"][at]["excluded_types"] != json!(["Reduced"]))
+    };
+
+    let page = olga.open(&form(&first)).await;
+    let saved = olga.press(&page, "Save", &[("excluded-2", "1"), ALL]).await;
+    saved.has("Saved for all dates.");
+    assert_eq!(sold_at_gala().await, [false, true, false, true]);
+
+    let page = olga.open(&form(&first)).await;
+    let included = [("excluded-2", ""), ("price-2", "12"), ALL];
+    olga.press(&page, "Save", &included).await.has("Saved for all dates.");
+    assert_eq!(sold_at_gala().await, [false, true, true, true]);
+}
+
+#[tokio::test]
 async fn the_nights_of_a_tour_take_over_price_tiers_and_keep_their_capacities() {
     let server = TestServer::start().await;
     let night = async |day: u8, fields: Value| {

@@ -99,6 +99,10 @@ pub struct EarlierValues {
     /// Other dates take only those rules of `about.after_sale` that differ from these.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub after_sale: Option<AfterSaleRules>,
+    /// The names of the categories or sections in which a ticket type was sold, by the type's name. Other dates gain or
+    /// lose only those in which its `only_for` differs from these.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub only_for: BTreeMap<String, Vec<String>>,
 }
 
 /// A change of one ticket type.

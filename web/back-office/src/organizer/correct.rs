@@ -189,7 +189,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         difference.request.all_dates = is_all(form.get("dates"));
         difference.request.earlier = difference.request.all_dates.then(|| EarlierValues {
             opens_at: Some(current.event.opens_at.clone()),
-            after_sale: None,
+            ..EarlierValues::default()
         });
         difference.request.expected_version = form.expected_version();
         return difference.apply(visitor, &id).await;

@@ -109,8 +109,8 @@ async fn change(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
             about: Some(about),
             all_dates,
             earlier: all_dates.then(|| EarlierValues {
-                opens_at: None,
                 after_sale: Some(before.about.after_sale.clone().unwrap_or_default()),
+                ..EarlierValues::default()
             }),
             ..ChangeRequest::default()
         };

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use api_types::events::{Amount, ChangeRequest, EventView, SectionView, TicketTypeChange};
+use api_types::events::{Amount, ChangeRequest, EarlierValues, EventView, SectionView, TicketTypeChange};
 use askama::Template;
 use ledger::limits::TICKET_TYPES_MAX;
 use locale::format::{fill, ticket_price};
@@ -148,10 +148,19 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, Params(query): Param
     if page.input.faults() > 0 {
         return Ok(invalid_form(&page));
     }
+    let all_dates = is_all(form.get("dates"));
+    let earlier = page.edited.filter(|_| all_dates).map(|number| {
+        let sold = prices(&page.event, number).map(|(category, _)| category).collect();
+        EarlierValues {
+            only_for: BTreeMap::from([(page.event.ticket_types[number].name.clone(), sold)]),
+            ..EarlierValues::default()
+        }
+    });
     let change = Change::Event(Box::new(ChangeRequest {
         expected_version: form.expected_version(),
         ticket_types,
-        all_dates: is_all(form.get("dates")),
+        all_dates,
+        earlier,
         ..ChangeRequest::default()
     }));
     let back = format!("/organizer/events/{id}/ticket-types");

@@ -1,6 +1,7 @@
 //! Changes of texts, prices, ticket types and questions, for one date or for all.
 
 use api_types::translations::{Translations, to_map};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use api_types::after_sale::{AfterSaleRules, ReturnRules};
@@ -8,9 +9,10 @@ use api_types::events::{About, Area, CategoryPrice, ChangeAnswer, ChangeQuery, C
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::auth::{AuditContext, Task};
+use base::halls::Places;
 use base::identity::Caller;
 use catalogue::{EventRecord, text};
-use ledger::Timestamp;
+use ledger::{SectionNo, Timestamp};
 
 use super::align_prices::{aligned, has_type};
 use super::each_date::{change_others, origin, require_same_currency};
@@ -47,7 +49,8 @@ pub async fn change(
         }
         let request = &aligned(live, request, origin, &date)?;
         check_amounts(request, origin, &date)?;
-        let (id, request) = (text::id(date.plan.event.0), shared_part(request, origin, &date)?);
+        let (id, mut request) = (text::id(date.plan.event.0), shared_part(request, origin, &date)?);
+        merge_categories(live, &mut request, &date)?;
         change_one(live, caller, audit.clone(), &id, query.clone(), request).await
     };
     let dates = change_others(live, &caller, origin, change).await;
@@ -110,6 +113,25 @@ fn shared_part(request: &ChangeRequest, origin: &EventRecord, date: &EventRecord
         ..about
     });
     Ok(shared)
+}
+
+/// Leaves each ticket type of `date` its own categories, except those that the request changes from `earlier`.
+fn merge_categories(context: &Context, request: &mut ChangeRequest, date: &EventRecord) -> Result<(), Problem> {
+    for change in &mut request.ticket_types {
+        let old = request.earlier.as_ref().and_then(|it| it.only_for.get(&change.name));
+        let own = date.details.ticket_types.iter().find(|it| it.name == change.name);
+        let (Some(old), Some(new), Some(own)) = (old, &change.only_for, own) else {
+            continue;
+        };
+        let (old, new) = (BTreeSet::from_iter(old), BTreeSet::from_iter(new));
+        let sections = (0..date.plan.sections.len() as u16).map(SectionNo);
+        let sold = sections.filter(|it| date.plan.area(*it).is_none() && own.is_sold_in(*it));
+        let mut merged = Places::of(context, date)?.categories(sold);
+        merged.retain(|it| !old.contains(it) || new.contains(it));
+        merged.extend(new.difference(&old).copied().cloned());
+        change.only_for = Some(merged);
+    }
+    Ok(())
 }
 
 /// The new opening of the sale, for a date that has shared the `earlier` one.
