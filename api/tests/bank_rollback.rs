@@ -99,6 +99,24 @@ async fn a_repeated_booking_gives_the_tickets_to_the_corrected_address() {
 }
 
 #[tokio::test]
+async fn a_repair_repeats_the_lost_move_of_paid_tickets_to_the_corrected_address() {
+    let office = Office::open().await;
+    let (server, olga) = (&office.server, &office.olga);
+    let (order, _) = office.reserve(1).await;
+    let (path, cash) = (format!("{ORDERS}/{order}/pay"), json!({"method": "cash"}));
+    server.post(&path, olga, cash).await.expect(200);
+    let copy = office.copy();
+    let (path, address) = (format!("{ORDERS}/{order}/mail-address"), "rita@example.org");
+    server.patch(&path, olga, json!({ "email": address })).await.expect(200);
+
+    assert!(office.repair_from(&copy).await.is_empty());
+    let shown = server.get(&format!("/api/v1/orders/{order}"), olga).await.expect(200);
+    let path = format!("/api/v1/tickets/{}", shown["ticket_ids"][0].as_str().expect("an id"));
+    let rita = server.sign_in(address).await;
+    assert_eq!(server.get(&path, &rita).await.expect(200)["status"], "valid");
+}
+
+#[tokio::test]
 async fn the_payout_of_a_dismissed_transfer_is_cancelled_again() {
     let office = Office::open().await;
     let order = office.paid(1).await;

@@ -3,7 +3,10 @@
 
 use std::time::Duration;
 
+use ledger::office::OfficeWay;
 use locale::Language;
+use mail::MailSource;
+use sale::checkout::pay::pay_at_office;
 use serde_json::{Value, json};
 use test_server::{Placement, TestServer, in_both_placements};
 
@@ -181,6 +184,37 @@ async fn tickets_go_to_the_corrected_address_only() {
     let german = mails.iter().find(|[to, _]| to == "cleo@example.org");
     let [_, subject] = german.expect("a mail");
     assert!(subject.starts_with("Ihr Ticket"), "{subject}");
+}
+
+#[tokio::test]
+async fn the_email_finishes_the_move_that_a_payment_has_left_out() {
+    let server = TestServer::start().await;
+    let olga = server.token("olga", "organizer").await;
+    let event = event_of(&server, "olga").await;
+    let want = json!({"event_id": event, "seat_ids": ["A-1-1"], "email": "ben@exmaple.org"});
+    let reserved = server.post(ORDERS, &olga, want).await.expect(201);
+    let order = reserved["order_id"].as_str().expect("an id");
+    let (path, address) = (format!("{ORDERS}/{order}/mail-address"), "ben@example.org");
+    server
+        .patch(&path, &olga, json!({ "email": address }))
+        .await
+        .expect(200);
+
+    // The request ends after the payment.
+    let id = catalogue::text::parse_order(order).expect("an id");
+    let held = server.backend.read_ledger(id.home(), |it| it.order(id).cloned());
+    let (held, cash) = (held.expect("the order"), OfficeWay::parse("cash").expect("a method"));
+    let paid = Box::pin(pay_at_office(&server.context, &held, cash.method(1), None)).await;
+    assert!(paid.is_ok());
+
+    let source = back_office::mail_sources::of_orders(&server.context, id.home());
+    let due = source.due_about(id).expect("a replica").expect("an email");
+    assert_eq!(source.message(due).await.expect("it is written").to, address);
+    assert!(source.is_due(&due), "no second email replaces it");
+    let shown = server.get(&format!("/api/v1/orders/{order}"), &olga).await.expect(200);
+    let path = format!("/api/v1/tickets/{}", shown["ticket_ids"][0].as_str().expect("an id"));
+    let ben = server.sign_in(address).await;
+    assert_eq!(server.get(&path, &ben).await.expect(200)["status"], "valid");
 }
 
 in_both_placements!(a_mistyped_address_loses_the_tickets);

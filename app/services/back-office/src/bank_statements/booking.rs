@@ -179,7 +179,7 @@ pub(super) async fn finish(
 }
 
 /// Moves the tickets of a paid order to the address that a clerk has corrected, if there is one. It can be repeated.
-pub(super) async fn follow_address(context: &Context, id: OrderId) -> Result<(), Problem> {
+async fn follow_address(context: &Context, id: OrderId) -> Result<(), Problem> {
     let order = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?;
     if let Some(order) = order
         && corrected_recipient(context, &order)?.is_some()

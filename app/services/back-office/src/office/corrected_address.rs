@@ -79,6 +79,39 @@ pub(crate) async fn follow(context: &Context, record: &EventRecord, order: Order
     Ok(())
 }
 
+/// Makes up for a move that a request has not finished, or that a rollback has lost. Returns whether tickets have
+/// moved; the caller has to email them. The people's store has to have caught up.
+pub(crate) async fn finish_move(context: &Context, id: OrderId) -> Result<bool, Problem> {
+    let is_sold_by_office = |order: &&Order| order.is_by_office() && order.phase() == OrderPhase::Paid;
+    let order = context.read(id.home(), |ledger, _| {
+        ledger.order(id).filter(is_sold_by_office).cloned()
+    })?;
+    let Some(order) = order else {
+        return Ok(false);
+    };
+    let Some(address) = corrected_recipient(context, &order)? else {
+        return Ok(false);
+    };
+    let record = context.event(order.event)?;
+    context.catch_up_event(&record.plan).await?;
+    let with_buyer = unused_by_holder(context, &order)?.remove(&order.buyer);
+    for ticket in with_buyer.unwrap_or_default() {
+        // A ticket with a later code may have moved already, and come back to the buyer by a transfer.
+        if context.read(ticket.shard(), |ledger, _| ledger.tickets().revision(ticket))? == 0 {
+            return Box::pin(move_tickets(context, &record, &order, Some(&address))).await;
+        }
+    }
+    Ok(false)
+}
+
+/// Runs [`finish_move`] after a rollback, and emails the tickets that have moved.
+pub(crate) async fn repeat_lost_move(context: &Context, order: OrderId) -> Result<(), Problem> {
+    if finish_move(context, order).await? {
+        commit(context, order.home(), Command::SendTickets { order }).await?;
+    }
+    Ok(())
+}
+
 fn unused_by_holder(context: &Context, order: &Order) -> Result<BTreeMap<BuyerId, Vec<TicketId>>, Problem> {
     let mut unused = BTreeMap::<_, Vec<_>>::new();
     for id in order.tickets() {

@@ -33,7 +33,11 @@ pub struct OrderMails {
     /// Remembers which holders of transferred tickets already have an email in the outbox, so that they get no
     /// duplicate when the corresponding email to the order's buyer is retried.
     told: Mutex<BTreeSet<(MailId, BuyerId)>>,
+    prepare: Option<Preparation>,
 }
+
+/// A repeatable step that runs before an email about an order is written. After an error the email stays due.
+type Preparation = fn(&Context, OrderId) -> BoxFuture<'_, Result<(), Problem>>;
 
 /// Identifies one email about an order. A later email can supersede it while it waits or is being sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -120,7 +124,13 @@ impl OrderMails {
             context,
             shard,
             told: Mutex::default(),
+            prepare: None,
         }
+    }
+
+    pub fn with_preparation(mut self, prepare: Preparation) -> Self {
+        self.prepare = Some(prepare);
+        self
     }
 
     /// The id of the email that has to be sent about an order; `None` if none is due.
@@ -287,6 +297,9 @@ impl MailSource for OrderMails {
 
     fn message(&self, id: MailId) -> BoxFuture<'_, Result<Message, NoMessage>> {
         async move {
+            if let Some(prepare) = self.prepare {
+                prepare(&self.context, id.order).await.map_err(not_now)?;
+            }
             // A clerk may have just corrected the address before resending, so a resent email always waits for the
             // replica.
             if id.reason != MailReason::Again {

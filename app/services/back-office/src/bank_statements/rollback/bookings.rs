@@ -46,11 +46,6 @@ pub(super) async fn compare(
         outflows: outflows.iter().filter(is_unsettled).collect(),
     };
     if booking.may_be_repeated() && Box::pin(booking.repeat()).await? {
-        // Tickets that cannot move must not keep the repair from ending.
-        if let Err(problem) = booking::follow_address(&books.context, order).await {
-            tracing::error!(%order, ?problem, "tickets have not moved to their corrected address");
-            report(books, order, "needs its corrected email address saved again").await?;
-        }
         let price = money(&booking.price);
         let text = format!("had lost its transfer of {price}, which is booked again");
         return report(books, order, &text).await;
