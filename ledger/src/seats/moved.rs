@@ -9,7 +9,7 @@ use crate::outcome::{HeldLeg, LegSeats, Rejection};
 
 impl SeatTable {
     /// Checks that sold tickets can be moved to the seats in `wants`. The tickets' old seats, `given_back`, count as
-    /// available. Blocked seats are accepted too, because the box office may sell them.
+    /// available. So do the blocked seats that [`Self::unblock`] gives to the box office.
     pub(crate) fn check_move<'a>(
         &self,
         event: EventId,
@@ -34,9 +34,10 @@ impl SeatTable {
         let found = found.ok_or(Rejection::SectionUnknown { section: *section })?;
         match want {
             Want::Seats { seats, .. } => {
-                let is_free = |seat: &SeatNo| {
-                    matches!(found.state_of(*seat), Some(SeatStatus::Available | SeatStatus::Blocked))
-                        || self.is_given_back(key, *seat, given_back)
+                let is_free = |seat: &SeatNo| match found.state_of(*seat) {
+                    Some(SeatStatus::Available) => true,
+                    Some(SeatStatus::Blocked) => !found.is_imported(*seat),
+                    _ => self.is_given_back(key, *seat, given_back),
                 };
                 match seats.as_slice().iter().find(|seat| !is_free(seat)) {
                     Some(seat) => Err(Rejection::SeatNotAvailable {
