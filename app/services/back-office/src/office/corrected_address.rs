@@ -80,7 +80,7 @@ pub(crate) async fn follow(context: &Context, record: &EventRecord, order: Order
 }
 
 /// Makes up for a move that a request has not finished, or that a rollback has lost. Returns whether tickets have
-/// moved; the caller has to email them. The people's store has to have caught up.
+/// moved; the caller has to email them.
 pub(crate) async fn finish_move(context: &Context, id: OrderId) -> Result<bool, Problem> {
     let is_sold_by_office = |order: &&Order| order.is_by_office() && order.phase() == OrderPhase::Paid;
     let order = context.read(id.home(), |ledger, _| {
@@ -89,15 +89,20 @@ pub(crate) async fn finish_move(context: &Context, id: OrderId) -> Result<bool, 
     let Some(order) = order else {
         return Ok(false);
     };
-    let Some(address) = corrected_recipient(context, &order)? else {
+    if corrected_recipient(context, &order)?.is_none() {
         return Ok(false);
-    };
+    }
     let record = context.event(order.event)?;
     context.catch_up_event(&record.plan).await?;
     let with_buyer = unused_by_holder(context, &order)?.remove(&order.buyer);
     for ticket in with_buyer.unwrap_or_default() {
         // A ticket with a later code may have moved already, and come back to the buyer by a transfer.
         if context.read(ticket.shard(), |ledger, _| ledger.tickets().revision(ticket))? == 0 {
+            // A clerk may have replaced the address that this replica has, and its owner must not get the tickets.
+            context.backend.catch_up(SYSTEM, context.config.limits.deadline).await?;
+            let Some(address) = corrected_recipient(context, &order)? else {
+                return Ok(false);
+            };
             return Box::pin(move_tickets(context, &record, &order, Some(&address))).await;
         }
     }
