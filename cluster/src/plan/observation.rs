@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use ledger::shard_generation;
 use probes::planted;
 
 /// The state of a group, as reported by its leader.
@@ -52,11 +53,14 @@ impl GroupObservation {
         members.filter(move |member| !voters.contains(member))
     }
 
-    /// Log entries that a node lacks; all entries if it has no replica.
+    fn matched(&self, node: u64) -> u64 {
+        self.replicas.get(&node).map_or(0, |replica| replica.matched)
+    }
+
+    /// Log entries that a node lacks; all entries if it has no replica. The indexes that a repair skips do not count.
     pub fn lag(&self, node: u64) -> u64 {
-        let replica = self.replicas.get(&node);
-        let matched = replica.map_or(0, |replica| replica.matched);
-        self.last_log.saturating_sub(matched)
+        let start = shard_generation::base(shard_generation::of(self.last_log));
+        self.last_log.saturating_sub(self.matched(node).max(start))
     }
 
     /// Whether a replica responded recently.
@@ -68,7 +72,8 @@ impl GroupObservation {
 
     /// Whether a replica responded recently and has caught up, so that it can vote on the next entries.
     pub fn is_ready(&self, node: u64, limits: ReadinessLimits) -> bool {
-        let caught_up = self.lag(node) <= limits.lag_entries_max;
+        // Not the lag: a replica from before a repair lacks the whole state, however few entries have followed.
+        let caught_up = self.last_log.saturating_sub(self.matched(node)) <= limits.lag_entries_max;
         self.replicas.contains_key(&node) && self.is_responsive(node, limits) && caught_up
     }
 
@@ -79,5 +84,32 @@ impl GroupObservation {
         let half = 2 * ready.len() == config.len();
         let majority = 2 * ready.len() > config.len() || (half && planted!(PlanCountsHalfAsQuorum));
         (!majority).then_some(missing)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn after_a_repair_the_lag_counts_only_new_entries_and_an_old_replica_is_not_ready() {
+        let start = shard_generation::base(1);
+        let limits = ReadinessLimits {
+            lag_entries_max: 100,
+            silence_ms_max: 100,
+        };
+        for (matched, expected) in [(0, (17, false)), (500, (17, false)), (start + 10, (7, true))] {
+            let replica = ReplicaObservation {
+                peer: String::new(),
+                matched,
+                heard_ms: Some(0),
+            };
+            let seen = GroupObservation {
+                last_log: start + 17,
+                replicas: BTreeMap::from([(2, replica)]),
+                ..GroupObservation::default()
+            };
+            assert_eq!((seen.lag(2), seen.is_ready(2, limits)), expected, "{matched}");
+        }
     }
 }
