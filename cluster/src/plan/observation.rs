@@ -57,10 +57,14 @@ impl GroupObservation {
         self.replicas.get(&node).map_or(0, |replica| replica.matched)
     }
 
-    /// Log entries that a node lacks; all entries if it has no replica. The indexes that a repair skips do not count.
+    /// Log entries written since the group's start, or since its last repair, which skips indexes.
+    pub fn entries(&self) -> u64 {
+        self.last_log - shard_generation::base(shard_generation::of(self.last_log))
+    }
+
+    /// Those of the [`Self::entries`] that a node lacks; all if it has no replica.
     pub fn lag(&self, node: u64) -> u64 {
-        let start = shard_generation::base(shard_generation::of(self.last_log));
-        self.last_log.saturating_sub(self.matched(node).max(start))
+        self.last_log.saturating_sub(self.matched(node)).min(self.entries())
     }
 
     /// Whether a replica responded recently.

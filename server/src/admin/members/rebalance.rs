@@ -87,9 +87,9 @@ fn loads(before: &GroupObservations, now: &GroupObservations) -> BTreeMap<u32, u
     let mut recent = BTreeMap::new();
     for (group, seen) in now {
         let Some(seen) = seen else { continue };
-        total.insert(*group, seen.last_log);
+        total.insert(*group, seen.entries());
         if let Some(Some(earlier)) = before.get(group) {
-            recent.insert(*group, seen.last_log.saturating_sub(earlier.last_log));
+            recent.insert(*group, seen.entries().saturating_sub(earlier.entries()));
         }
     }
     if recent.values().any(|entries| *entries > 0) {
@@ -125,6 +125,8 @@ mod tests {
         assert_eq!(loads(&before, &now), sale);
         let ever = BTreeMap::from([(0, 5), (1, 900_000), (2, 70)]);
         assert_eq!(loads(&before, &before), ever);
+        let repaired = seen([Some(5), Some(900_000), Some(raft_node::generation::base(1) + 70)]);
+        assert_eq!(loads(&repaired, &repaired), ever);
     }
 
     #[test]
