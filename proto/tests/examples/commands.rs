@@ -283,6 +283,14 @@ fn scans_recorded() -> Acceptance {
     Acceptance::ScansRecorded { results }
 }
 
+fn plan_with_imported_seats() -> EventPlan {
+    let mut plan = plan();
+    if let Layout::Seated(grid) = &mut plan.sections[0].layout {
+        grid.imported = vec![SeatNo(299)];
+    }
+    plan
+}
+
 /// A plan with everything that plans of the first release did not have.
 fn later_plan() -> EventPlan {
     let mut plan = plan();
@@ -609,6 +617,7 @@ verify_at_turn: false,
         ("open_order_of_group", Command::OpenOrder(Box::new(OpenOrder { order: ORDER, event: EVENT, buyer: BUYER, pass: None, legs: vec![leg(2, want_seats())], instead_of: None, voucher: None, office: Some(OfficeOrder { until: Timestamp(1_700_000_600_008), types: vec![1, 0, 2], complimentary: PlaceMask(0b10) }), source: SourceId::NONE }))),
         ("change_buyer", Command::ChangeBuyer(ChangeBuyer { order: ORDER, from: BUYER, new_order: OrderId(0x79), to: BuyerId(0xbb << 100) })),
         ("use_no_voucher", Command::UseVoucher { order: ORDER, buyer: BUYER, code: None }),
+        ("install_event_imported_seats", Command::InstallEvent(Box::new(plan_with_imported_seats()))),
         ("install_event_later_fields", Command::InstallEvent(Box::new(later_plan()))),
         ("set_rules_scheduled", set_sale(Sale::Scheduled)),
         ("set_rules_open", set_sale(Sale::Open)),
