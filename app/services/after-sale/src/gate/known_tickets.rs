@@ -118,14 +118,13 @@ fn read_types(context: &Context, tickets: &[ListedTicket]) -> Vec<Option<u8>> {
     let mut types = vec![None; tickets.len()];
     let homes: BTreeSet<ShardId> = tickets.iter().map(|it| it.ticket.order.home()).collect();
     for home in homes {
-        let read = context.read(home, |ledger, _| {
+        if let Err(error) = context.read(home, |ledger, _| {
             for (listed, kind) in tickets.iter().zip(&mut types) {
                 if listed.ticket.order.home() == home {
                     *kind = type_at_home(ledger, &listed.ticket);
                 }
             }
-        });
-        if let Err(error) = read {
+        }) {
             tracing::debug!(?error, "scanners lack the types of a shard's orders");
         }
     }
