@@ -67,6 +67,9 @@ impl Store<'_> {
             if !is_due && !is_short(sizes[index..].iter().sum())? {
                 break;
             }
+            if is_deleted(self.root, chain).await? {
+                continue;
+            }
             let count = delete_chain(self.root, chain).await?;
             deleted += count;
             given_up += if is_expired(chain) { 0 } else { count };
@@ -90,8 +93,13 @@ impl Store<'_> {
         let Some(oldest) = oldest.filter(|oldest| last.id.at < oldest.id.at) else {
             return Ok(());
         };
-        let chains = chains(former);
-        if is_deleted(place, &chains[chains.len() - 1]).await? {
+        let mut stored = Vec::new();
+        for chain in chains(former) {
+            if !is_deleted(place, &chain).await? {
+                stored.push(chain);
+            }
+        }
+        if stored.is_empty() {
             return Ok(());
         }
         let newest = first_complete(self.root, names).await?.unwrap_or(oldest);
@@ -104,7 +112,7 @@ impl Store<'_> {
             }
         }
         let mut deleted = 0;
-        for chain in &chains {
+        for chain in &stored {
             if deleted < DELETIONS_MAX {
                 deleted += delete_chain(place, chain).await?;
             }
@@ -293,11 +301,9 @@ async fn is_deleted(place: &Location, chain: &[ScheduledName]) -> Result<bool, B
 /// Returns the number of backups that still had files. Folders can outlast them, and must not use up [`DELETIONS_MAX`].
 async fn delete_chain(place: &Location, chain: &[ScheduledName]) -> Result<usize, BackupError> {
     let mut deleted = 0;
-    if !is_deleted(place, chain).await? {
-        // Newest first: what an interruption leaves of a chain can still be restored.
-        for name in chain {
-            deleted += usize::from(delete(&place.join(&name.to_string())).await?);
-        }
+    // Newest first: what an interruption leaves of a chain can still be restored.
+    for name in chain {
+        deleted += usize::from(delete(&place.join(&name.to_string())).await?);
     }
     Ok(deleted)
 }

@@ -12,6 +12,7 @@ use super::bucket::Bucket;
 use super::digest::sha256;
 use super::location::Location;
 use super::manifest::{FILE, HASH_FILE, Manifest, log_file};
+use super::prune::Store;
 use super::repository::{erased_file, first_complete};
 use super::scheduled::{self, Job, Run};
 use super::scheduled_name::{BackupId, ScheduledName};
@@ -276,6 +277,22 @@ async fn former_backups_of_the_lineage_expire_once_the_present_place_covers_the_
     }
     assert_eq!(left(10, false).await, [false, false, true, true]);
     assert!(backups.iter().all(|backup| backup.exists()));
+}
+
+#[tokio::test]
+async fn former_backups_expire_although_the_newest_is_only_a_listed_folder() {
+    let (_dir, root, _) = store(&[Has::Logs]);
+    let (place, former) = (Location::Bucket(Bucket::in_memory()), [name(6, 6), name(5, 5)]);
+    let older = place.join(&former[1].to_string());
+    older.write(HASH_FILE, Vec::new()).await.expect("stored");
+    let (names, transfer) = (names(&root).await, Transfer::default());
+    let present = Store {
+        root: &root,
+        transfer: &transfer,
+    };
+    let expired = present.expire_former(&names, Some(10), &place, &former).await;
+    expired.expect("deleted");
+    assert!(older.list().await.expect("listed").files.is_empty());
 }
 
 #[tokio::test]
