@@ -4,14 +4,18 @@
 use std::path::Path;
 use std::process::Command;
 
+use axum::body::Body;
 use base::config::OWN_ISSUER;
 use base::identity::person_id;
 use base::people::profile::Profile;
 use catalogue::backend::Backend;
+use catalogue::text;
+use http_body_util::BodyExt;
 use locale::Language;
 use people::{PeopleCommand, Roles};
 use serde_json::{Value, json};
 use test_server::TestServer;
+use test_server::server::request;
 
 /// Somebody with an account. Returns their token.
 pub async fn person(server: &TestServer, name: &str, language: Language) -> String {
@@ -157,6 +161,38 @@ async fn the_lists_of_an_evening_are_complete_and_their_sums_agree() {
     let answers = list(&server, &olga, "answers", &format!("{query}&language=de")).await;
     assert_eq!(column(&answers, "answer"), ["Fish & Chips"; 3]);
     assert_eq!(answers["columns"][0]["name"], "Frage");
+}
+
+/// The first 500 lines of a file are read with the ids of all tickets. Before the last line is read, the replica of its
+/// order goes back, as after a repair.
+#[tokio::test]
+async fn a_download_fails_instead_of_guessing_the_type_of_a_ticket() {
+    let server = TestServer::start().await;
+    let section = |name| json!({"name": name, "rows": 63, "seats_per_row": 8, "price": 1_000, "type_prices": [500]});
+    let with_types = |event: &mut Value| {
+        event["ticket_types"] = json!([{"name": "Full"}, {"name": "Half"}]);
+        event["sections"] = json!(["A", "B", "C"].map(section));
+    };
+    let event = server.event(with_types).await;
+    let row = |row: u8| Vec::from_iter((1..=8).map(|seat| format!("A-{row}-{seat}")));
+    for number in 2..=63 {
+        server.buy_as(&event, &format!("buyer{number}"), row(number)).await;
+    }
+    // The first order decides the home of the second.
+    let ann = server.token("ann", "buyer").await;
+    let (_, first) = server.buy(&event, &ann, row(1)).await;
+    let shard_of = |ticket: &str| text::parse_ticket(ticket).expect("an id").shard();
+    let lag = server.backend.lag_later(shard_of(&first[0]), 0);
+    let (_, second) = buy_types(&server, &event, &ann, &["B-1-1"], &["Half"]).await;
+    assert_ne!(shard_of(&second[0]), shard_of(&first[0]));
+
+    let olga = server.token("olga", "organizer").await;
+    let path = format!("/api/v1/organizer/lists/attendees?events={event}&format=en");
+    let download = request("GET", &path, &olga).body(Body::empty()).expect("a request");
+    let response = server.stream(download).await;
+    assert_eq!(response.status(), 200);
+    lag();
+    assert!(response.into_body().collect().await.is_err());
 }
 
 #[tokio::test]

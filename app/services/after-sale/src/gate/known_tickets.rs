@@ -213,8 +213,8 @@ impl KnownTicket {
         })
     }
 
-    /// Whether scanners get this valid ticket without the type that it has.
-    pub(super) fn is_untyped(&self, event: &EventRecord) -> bool {
+    /// Whether this valid ticket has a type that the local replicas do not show.
+    pub fn is_untyped(&self, event: &EventRecord) -> bool {
         matches!(self.sold_here(), Some((_, None))) && !self.is_void && !event.details.ticket_types.is_empty()
     }
 

@@ -6,7 +6,7 @@ use after_sale::gate::terms::Terms;
 use after_sale::gate::{DoorNames, KnownTicket, Opener};
 use api_types::gate::Holder;
 use api_types::lists::Column;
-use api_types::problem::Problem;
+use api_types::problem::{Code, Problem};
 use base::Context;
 use base::halls::Places;
 use catalogue::EventRecord;
@@ -105,6 +105,9 @@ pub fn answer_columns(t: &ColumnTexts) -> Vec<Column> {
 
 impl Tickets<'_> {
     /// `None` if the list does not contain the ticket.
+    ///
+    /// # Errors
+    /// `NOT_READY` if the ticket's type is unknown, on which its line, its answers and the filters depend.
     pub fn find(&mut self, id: TicketId) -> Result<Option<Attendee>, Problem> {
         let record = self.places.record();
         let Some(known) = KnownTicket::find(self.context, record, id)? else {
@@ -112,6 +115,10 @@ impl Tickets<'_> {
         };
         if known.is_void {
             return Ok(None);
+        }
+        if known.is_untyped(record) {
+            let detail = "an order has changed while the list was read; request the list again";
+            return Err(Problem::new(Code::NOT_READY, detail));
         }
         let (attendee, period) = match known.sold_here() {
             Some((ticket, _)) if !self.has_day(ticket.order)? => (None, None),
@@ -182,6 +189,7 @@ impl Tickets<'_> {
 
     fn of_buyer(&mut self, record: &EventRecord, known: &KnownTicket) -> Option<Attendee> {
         let (ticket, kind) = known.sold_here()?;
+        // It can be unknown only at an event without types.
         let kind = kind.unwrap_or(0);
         let section = ticket.section.section;
         let is_listed = self.has_extras || !record.plan.is_extra(section);
