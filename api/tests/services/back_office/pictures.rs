@@ -10,6 +10,7 @@ use base::houses::logo::{for_paper, for_wallet};
 use base::parts::Paper;
 use bytes::Bytes;
 use image::codecs::jpeg::JpegEncoder;
+use image::codecs::webp::WebPEncoder;
 use image::{DynamicImage, ImageEncoder, ImageFormat, Rgb, RgbImage, Rgba, RgbaImage};
 
 const SCALED_BYTES: usize = 600_000;
@@ -101,7 +102,7 @@ fn a_copy_and_an_upload_are_upright_and_have_no_exif() {
     let mut file = Vec::new();
     let mut encoder = JpegEncoder::new(&mut file);
     encoder.set_exif_metadata(exif.to_vec()).expect("JPEG has Exif");
-    DynamicImage::from(image).write_with_encoder(encoder).expect("written");
+    image.write_with_encoder(encoder).expect("written");
     let small = copy(&file, PictureSize::Small).1.into_rgb8();
     assert_eq!(small.dimensions(), (32, 640));
     assert!(small[(16, 10)][0] > 240 && small[(16, 630)][0] < 15);
@@ -119,9 +120,19 @@ fn a_copy_and_an_upload_are_upright_and_have_no_exif() {
     located.splice(header + 6 + exif.len()..header + 6 + exif.len(), *b"53N");
     assert_eq!(without_metadata(located.into()), file);
 
-    let stored = prepare_picture(file.into()).expect("a photograph");
-    let size = recognise(&stored).map(|it| (it.width, it.height));
-    assert_eq!((size, has_exif(&stored)), (Ok((40, 800)), false));
+    // Some programs write the header of JPEG's segment into WebP's chunk.
+    let webp = |chunk: Vec<u8>| {
+        let mut file = Vec::new();
+        let mut encoder = WebPEncoder::new_lossless(&mut file);
+        encoder.set_exif_metadata(chunk).expect("WebP has Exif");
+        image.write_with_encoder(encoder).expect("written");
+        file
+    };
+    for file in [file, webp(exif.to_vec()), webp([&b"Exif\0\0"[..], &exif[..]].concat())] {
+        let stored = prepare_picture(file.into()).expect("a photograph");
+        let size = recognise(&stored).map(|it| (it.width, it.height));
+        assert_eq!((size, has_exif(&stored)), (Ok((40, 800)), false));
+    }
 }
 
 #[test]

@@ -72,7 +72,10 @@ pub(super) fn encode(
     known: &Picture,
     target: Target,
 ) -> ImageResult<(&'static str, Vec<u8>)> {
-    let orientation = decoder.orientation()?;
+    let exif = decoder.exif_metadata()?.unwrap_or_default();
+    // Some programs copy the header of JPEG's segment into other formats, whose decoders then find no orientation.
+    let exif = exif.strip_prefix(b"Exif\0\0").unwrap_or(&exif);
+    let orientation = Orientation::from_exif_chunk(exif).unwrap_or(Orientation::NoTransforms);
     let [width, height] = target.bounds;
     let stored_bounds = if swaps_sides(orientation) {
         [height, width]
