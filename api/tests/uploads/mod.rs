@@ -253,3 +253,24 @@ async fn a_house_neither_sees_nor_pins_the_unpublished_hall_of_another_one() {
     server.get(&own, "").await.expect(200);
     assert_eq!(server.delete(&own, &otto).await.error(), "DOCUMENT_IN_USE");
 }
+
+#[tokio::test]
+async fn only_a_listed_event_shows_its_hall_to_other_houses() {
+    let server = TestServer::start().await;
+    let (olga, oda) = (
+        server.token("olga", "organizer").await,
+        server.token("oda", "organizer").await,
+    );
+    let listed = async |token: &str| {
+        let list = server.get(CHARTS, token).await.expect(200);
+        list["charts"].as_array().expect("a list").len()
+    };
+    let chart = server.post(CHARTS, &olga, plan()).await.expect(201);
+    let event = server.event(|event| *event = event_in(&chart["chart_id"])).await;
+    assert_eq!(listed(&oda).await, 1);
+    let (path, hide) = (format!("/api/v1/events/{event}"), json!({"about": {"unlisted": true}}));
+    server.patch(&path, &olga, hide).await.expect(200);
+    assert_eq!((listed(&olga).await, listed(&oda).await), (1, 0));
+    server.archive(&event).await;
+    assert_eq!((listed(&olga).await, listed(&oda).await), (1, 0));
+}

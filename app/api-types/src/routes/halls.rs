@@ -11,7 +11,7 @@ rows! { halls_rows:
         response: handlers::halls::chart_create(caller, house, client, audit, query, file),
         openapi: [upload("application/json").also(200, "The plan is valid")],
     }
-    /// The hall plans of the caller's houses, and those of published events. Operators see all.
+    /// The hall plans of the caller's houses, and those of events that the shop lists. Operators see all.
     charts_list(): GET "/api/v1/charts" query halls::ListQuery -> 200 halls::ChartList {
         access: EVENT_READERS "`figures`", load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::halls::charts::list(caller, client, query),

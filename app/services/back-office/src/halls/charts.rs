@@ -60,7 +60,7 @@ pub fn refusal(faults: &Faults) -> Problem {
         .with("more_faults", faults.more)
 }
 
-/// The hall plans of the caller's houses, and those of published events.
+/// The hall plans of the caller's houses, and those of events that the shop lists.
 pub async fn list(
     context: &Context,
     caller: Caller,
@@ -76,7 +76,7 @@ pub async fn list(
 fn visible_charts(context: &Context, caller: &Caller, only_own: bool) -> Vec<ChartSummary> {
     let rights = context.rights(caller);
     let events = context.backend.events().into_iter();
-    let events = events.filter(|event| !only_own || rights.may(Task::Figures, event));
+    let events = events.filter(|event| (!only_own && event.details.is_listed()) || rights.may(Task::Figures, event));
     let used: BTreeSet<DocumentId> = events.filter_map(|event| event.details.chart).collect();
     let task = if only_own { Task::Sale } else { Task::Figures };
     let is_listed = |id: &DocumentId| {
@@ -84,12 +84,10 @@ fn visible_charts(context: &Context, caller: &Caller, only_own: bool) -> Vec<Cha
         let is_member = owners.iter().any(|owner| rights.may_in(task, HouseId(*owner)));
         // Releases before 0.3 did not store owners.
         let is_common = owners.is_empty() && !only_own;
+        // The archive does not record whether an event was listed.
         let is_archived = read_catalogue(&*context.backend, |catalogue| {
             let is_own = |house| rights.may_in(Task::Figures, HouseId(house));
-            catalogue
-                .archive()
-                .users_of(*id)
-                .any(|house| !only_own || is_own(house))
+            catalogue.archive().users_of(*id).any(is_own)
         });
         used.contains(id) || is_archived || is_common || is_member
     };
