@@ -108,11 +108,18 @@ pub(crate) fn sell_areas_together(request: &mut CreateRequest, original: &EventR
 
 /// `None` if the type is sold in all sections that are not areas.
 pub(crate) fn only_for(places: &Places<'_>, kind: &TicketType) -> Option<Vec<String>> {
-    let plan = &places.record().plan;
-    let sections = (0..plan.sections.len() as u16).map(SectionNo);
-    let sections = sections.filter(|it| plan.area(*it).is_none());
-    let (sold, excluded): (Vec<_>, Vec<_>) = sections.partition(|it| kind.is_sold_in(*it));
-    (!excluded.is_empty()).then(|| places.categories(sold))
+    let is_limited = sections_without_areas(places.record()).any(|it| !kind.is_sold_in(it));
+    is_limited.then(|| sold_categories(places, kind))
+}
+
+/// The categories in which the type is sold.
+pub(crate) fn sold_categories(places: &Places<'_>, kind: &TicketType) -> Vec<String> {
+    places.categories(sections_without_areas(places.record()).filter(|it| kind.is_sold_in(*it)))
+}
+
+fn sections_without_areas(record: &EventRecord) -> impl Iterator<Item = SectionNo> {
+    let sections = (0..record.plan.sections.len() as u16).map(SectionNo);
+    sections.filter(move |it| record.plan.area(*it).is_none())
 }
 
 fn rectangular(record: &EventRecord) -> Vec<SectionRequest> {

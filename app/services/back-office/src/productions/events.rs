@@ -12,11 +12,12 @@ use base::auth::{AuditContext, Task};
 use base::halls::Places;
 use base::identity::Caller;
 use catalogue::{EventRecord, text};
-use ledger::{SectionNo, Timestamp};
+use ledger::Timestamp;
 
 use super::align_prices::{aligned, has_type};
 use super::each_date::{change_others, origin, require_same_currency};
 use crate::events::change::change as change_one;
+use crate::events::copy::sold_categories;
 use crate::events::shift::Shift;
 
 /// Changes an event, and with `all_dates` the other dates of its production.
@@ -117,16 +118,18 @@ fn shared_part(request: &ChangeRequest, origin: &EventRecord, date: &EventRecord
 
 /// Leaves each ticket type of `date` its own categories, except those that the request changes from `earlier`.
 fn merge_categories(context: &Context, request: &mut ChangeRequest, date: &EventRecord) -> Result<(), Problem> {
+    let Some(earlier) = request.earlier.as_ref().filter(|it| !it.only_for.is_empty()) else {
+        return Ok(());
+    };
+    let places = Places::of(context, date)?;
     for change in &mut request.ticket_types {
-        let old = request.earlier.as_ref().and_then(|it| it.only_for.get(&change.name));
+        let old = earlier.only_for.get(&change.name);
         let own = date.details.ticket_types.iter().find(|it| it.name == change.name);
         let (Some(old), Some(new), Some(own)) = (old, &change.only_for, own) else {
             continue;
         };
         let (old, new) = (BTreeSet::from_iter(old), BTreeSet::from_iter(new));
-        let sections = (0..date.plan.sections.len() as u16).map(SectionNo);
-        let sold = sections.filter(|it| date.plan.area(*it).is_none() && own.is_sold_in(*it));
-        let mut merged = Places::of(context, date)?.categories(sold);
+        let mut merged = sold_categories(&places, own);
         merged.retain(|it| !old.contains(it) || new.contains(it));
         merged.extend(new.difference(&old).copied().cloned());
         change.only_for = Some(merged);
