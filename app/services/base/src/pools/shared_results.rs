@@ -52,12 +52,7 @@ impl<K: Hash + Eq, V: Clone + Send + 'static> SharedResults<K, V> {
     ) -> Result<V, Problem> {
         let shared = self.entry(key);
         let mut result = shared.lock().await;
-        // The clock may have been set back.
-        let known = result.as_ref();
-        let known = known.map(|(at, value)| (now.0.abs_diff(at.0), value.clone()));
-        if let Some((age_ms, value)) = &known
-            && *age_ms < self.lifetime_ms
-        {
+        if let Some(value) = younger_than(self.lifetime_ms, result.as_ref(), now) {
             return Ok(value.clone());
         }
         match calculations.run(client, calculate).await.flatten() {
@@ -65,8 +60,8 @@ impl<K: Hash + Eq, V: Clone + Send + 'static> SharedResults<K, V> {
                 *result = Some((now, value.clone()));
                 Ok(value)
             }
-            Err(problem) => match known {
-                Some((age_ms, old)) if problem.code() == Code::OVERLOADED && age_ms < OLD_MS_MAX => Ok(old),
+            Err(problem) => match younger_than(OLD_MS_MAX, result.as_ref(), now) {
+                Some(old) if problem.code() == Code::OVERLOADED => Ok(old.clone()),
                 _ => Err(problem),
             },
         }
@@ -76,8 +71,7 @@ impl<K: Hash + Eq, V: Clone + Send + 'static> SharedResults<K, V> {
     pub async fn is_fresh(&self, key: K, now: Timestamp) -> bool {
         let shared = self.entry(key);
         let result = shared.lock().await;
-        let age_ms = result.as_ref().map(|(at, _)| now.0.abs_diff(at.0));
-        age_ms.is_some_and(|it| it < self.lifetime_ms)
+        younger_than(self.lifetime_ms, result.as_ref(), now).is_some()
     }
 
     fn entry(&self, key: K) -> Shared<V> {
@@ -93,6 +87,12 @@ impl<K: Hash + Eq, V: Clone + Send + 'static> SharedResults<K, V> {
         entry.asked += 1;
         entry.shared.clone()
     }
+}
+
+fn younger_than<V>(age_ms: u64, result: Option<&(Timestamp, V)>, now: Timestamp) -> Option<&V> {
+    let (at, value) = result?;
+    // The clock may have been set back.
+    (now.0.abs_diff(at.0) < age_ms).then_some(value)
 }
 
 /// Evicts the least requested half, so that rare keys do not displace popular ones.
