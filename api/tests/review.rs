@@ -13,6 +13,7 @@ use test_server::TestServer;
 use test_server::{best, order_id};
 
 use crate::gate::Evening;
+use crate::houses;
 use crate::lists::person;
 
 const HOUR_MS: u64 = 3_600_000;
@@ -320,6 +321,37 @@ async fn only_an_entry_that_was_not_undone_counts_as_attendance() {
         let path = format!("{event}/review/trial");
         let tried = server.post(&path, olga, json!({})).await.expect(200);
         assert_eq!(tried["all"], json!({"orders": 2, "came": 1 + came}));
+    }
+}
+
+#[tokio::test]
+async fn a_member_with_one_event_does_not_learn_which_other_one_a_buyer_attended() {
+    let evening = Evening::new().await;
+    let (server, olga) = (&evening.server, &evening.organizer);
+    let phone = evening.phone("North").await;
+    evening.scan(&phone, 1, evening.code(0), json!({})).await;
+    let earlier = format!("/api/v1/events/{}", evening.event);
+    let about = json!({"about": {"starts_at": time(server, HOUR_MS)}});
+    server.patch(&earlier, olga, about).await.expect(200);
+    server.backend.advance(2 * HOUR_MS);
+    let event = event(server).await;
+    server.buy(&event, &evening.buyer, best(1)).await;
+
+    houses::name(server, olga, "Old Theatre").await;
+    let review = format!("/api/v1/events/{event}/review");
+    let rules = format!("{review}/rules");
+    let known = server.get(&rules, olga).await.expect(200);
+    let signs = json!([{"sign": "came_before", "points": 4}]);
+    let change = json!({"revision": known["revision"], "threshold": 1, "signs": signs});
+    server.patch(&rules, olga, change).await.expect(200);
+    let invitation = json!({"email": "clara@example.org", "role": "box_office", "events": [event]});
+    server.post("/api/v1/house/members", olga, invitation).await.expect(201);
+    let clara = houses::organizer(server, "clara@example.org").await;
+    for (caller, names) in [(olga, json!(["Gala"])), (&clara, json!([]))] {
+        let list = server.get(&review, caller).await.expect(200);
+        let mut reasons = list["groups"][0]["reasons"].as_array().expect("a list").iter();
+        let came = reasons.find(|it| it["sign"] == "came_before").expect("the signal");
+        assert_eq!(came["names"], names);
     }
 }
 

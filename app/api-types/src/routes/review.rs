@@ -6,7 +6,7 @@ rows! { review_rows:
     /// A signal's `count` is the number of:
     ///
     /// - people for `shared_card`, `regular` and `came_before`. `variant` is `several_cards` if they share more than
-    ///   one card. `came_before` has `events`, and the latest event in `names`.
+    ///   one card. `came_before` has `events`, and for callers with all events the latest one in `names`.
     /// - email addresses for `address_pattern`. `names` has the first and the last address, and with the `variant`
     ///   `domain` or `name`, that follows.
     /// - tickets for `passed_on`, `many_tickets` and `many_events`. `variant` is `one_recipient` if they went to the

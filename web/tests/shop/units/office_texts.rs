@@ -88,6 +88,7 @@ fn what_speaks_for_the_buyer_has_a_minus_sign_and_says_so() {
     let came = line("came_before", -20, &["Twelfth Night"]);
     let expected = ["−20", "Attended Twelfth Night", "This lowers the risk score."];
     assert_eq!(came, expected);
+    assert_eq!(line("came_before", -20, &[])[1], "Attended an earlier event");
     let pattern = line("address_pattern", 15, &["k.brandl01", "k.brandl05"]);
     let expected = [
         "15",

@@ -9,6 +9,7 @@ use base::halls::Places;
 use base::identity::Caller;
 use catalogue::backend::SYSTEM;
 use catalogue::text;
+use people::HouseId;
 use sale::orders::contact::contact;
 use sale::tickets::delivery::delivery_time;
 
@@ -56,9 +57,10 @@ pub async fn list(
     let rest = open.iter().skip(query.skip.into());
     let more = rest.len() > GROUPS_PER_PAGE;
     let places = Places::of(context, &record)?;
+    let sees_all_events = context.rights(&caller).may_in(Task::People, HouseId(record.organizer));
     let groups = rest
         .take(GROUPS_PER_PAGE)
-        .map(|(group, orders)| reviewed_group(context, &places, &rules, group, orders));
+        .map(|(group, orders)| reviewed_group(context, &places, &rules, group, orders, sees_all_events));
     Ok(OrderReviews {
         threshold: rules.threshold,
         delivers_at: delivery_time(&record).filter(|at| *at > now).map(text::time),

@@ -8,7 +8,7 @@ use api_types::review::{ReviewReason, ReviewedGroup, ReviewedOrder};
 use base::Context;
 use base::halls::Places;
 use catalogue::backend::read_people;
-use catalogue::{ReviewRules, text};
+use catalogue::{ReviewRules, ReviewSign, text};
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::{BuyerId, Money, Timestamp};
@@ -52,12 +52,14 @@ pub fn delivery(orders: &[Decided]) -> Option<Timestamp> {
     times.collect::<Option<Vec<_>>>()?.into_iter().max()
 }
 
+/// Without `sees_all_events`, it does not name another event that the buyers have attended.
 pub(crate) fn reviewed_group(
     context: &Context,
     places: &Places<'_>,
     rules: &ReviewRules,
     group: &Scored,
     orders: &[Decided],
+    sees_all_events: bool,
 ) -> ReviewedGroup {
     let record = places.record();
     let seats = orders
@@ -84,7 +86,11 @@ pub(crate) fn reviewed_group(
         accounts: found.accounts,
         count: found.count,
         events: found.events,
-        names: found.names.clone(),
+        names: if sees_all_events || found.sign != ReviewSign::CameBefore {
+            found.names.clone()
+        } else {
+            Vec::new()
+        },
     });
     // A signal that has no weight for the house is not listed as a reason.
     let mut reasons: Vec<ReviewReason> = reasons.filter(|found| found.points != 0).collect();

@@ -70,6 +70,7 @@ fn describe(t: &ReviewTexts, reason: &ReviewReason) -> (String, String) {
         "refused_payments" => in_group(fill(t.refused_payments, &[&count])),
         "fast" => in_group(fill(t.fast, &[&count])),
         "many_tickets" => in_group(t.many_tickets.to_owned()),
+        "came_before" if reason.names.is_empty() => (t.sign_came_before.to_owned(), String::new()),
         "came_before" => (fill(t.came_before, &[name(0)]), String::new()),
         "regular" => (t.regular.to_owned(), String::new()),
         // Of a later release of another node.
