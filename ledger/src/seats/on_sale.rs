@@ -14,7 +14,6 @@ use crate::change::Change;
 use crate::due::DueIndex;
 use crate::ids::*;
 use crate::outcome::LegSeats;
-use crate::seat_list::SeatList;
 use crate::slab::Keyed;
 
 /// The key of a ticket's leg, and the index of its seat in that leg.
@@ -175,8 +174,7 @@ impl SeatTable {
         };
         if let Some(seat) = ticket.seat {
             // The plan may have taken it out of the sale meanwhile.
-            let seat = SeatList::new(&[seat]).expect("one seat");
-            self.make_room(ticket.section, &LegSeats::Numbered(seat));
+            self.make_room_for_seat(ticket.section, seat);
         }
         let Some(section) = self.section(ticket.section) else {
             return false;

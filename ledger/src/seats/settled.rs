@@ -37,12 +37,16 @@ impl SeatTable {
     /// applied can hold them. The seats of imported tickets stay blocked.
     pub(crate) fn unblock(&mut self, key: SectionKey, seats: &[SeatNo]) {
         for seat in seats {
-            if self.section(key).is_some_and(|it| it.is_imported(*seat)) {
-                continue;
+            if self.section(key).is_none_or(|it| !it.is_imported(*seat)) {
+                self.make_room_for_seat(key, *seat);
             }
-            let seat = SeatList::new(&[*seat]).expect("one seat");
-            self.make_room(key, &LegSeats::Numbered(seat));
         }
+    }
+
+    /// [`Self::make_room`] for one numbered seat.
+    pub(super) fn make_room_for_seat(&mut self, key: SectionKey, seat: SeatNo) {
+        let seat = SeatList::new(&[seat]).expect("one seat");
+        self.make_room(key, &LegSeats::Numbered(seat));
     }
 
     /// Makes `seats` available to the command that is being applied, although they are not on sale. The command can
