@@ -104,13 +104,13 @@ async fn forget_mappings(server: &TestServer) {
 async fn imported_lines_stay_known_when_the_mapping_changes() {
     let office = Office::open().await;
     let (first, second) = (office.reserve(1).await, office.reserve(2).await);
-    let file = |one: &str, two: &str| {
+    let file = |texts: [&str; 4]| {
         let line = |amount, more: &str| format!("{TODAY};2027-01-14;Bonifico;{amount};{PAYER};{more}\n");
         let lines = [
-            line("50,00", one),
-            line("50,00", two),
-            line("7,00", "Dono"),
-            line("-9,00", "Spese"),
+            line("50,00", texts[0]),
+            line("50,00", texts[1]),
+            line("7,00", texts[2]),
+            line("-9,00", texts[3]),
         ];
         format!(
             "Data;Giorno;Descrizione;Importo;Conto terzi;Descrizione estesa\n{}",
@@ -118,9 +118,9 @@ async fn imported_lines_stay_known_when_the_mapping_changes() {
         )
     };
     // Release 0.5 did not see the references in the last column.
-    assert_eq!(office.import(&file("Ada", "Ben")).await, [0, 3, 0, 1]);
+    assert_eq!(office.import(&file([""; 4])).await, [0, 3, 0, 1]);
     forget_mappings(&office.server).await;
-    let whole = file(&first.1, &second.1);
+    let whole = file([first.1.as_str(), second.1.as_str(), "Dono", "Spese"]);
     assert_eq!(office.import(&whole).await, [2, 0, 1, 1]);
     for order in [&first.0, &second.0] {
         assert_eq!(office.status(order).await, "paid");

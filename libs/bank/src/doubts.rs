@@ -10,7 +10,7 @@ use crate::columns::{Column, is_listed};
 use crate::layout::Layout;
 use crate::mapping::{DateOrder, Mapping};
 use crate::rows::{Kind, Reader, ids_in};
-use crate::values::{currency_in, date, decimal_point, is_amount, is_booked, is_date, is_out, letters, signed};
+use crate::values::{date, decimal_point, is_amount, is_booked, is_date, is_out, letters, signed};
 
 /// The age of the oldest date that counts as plausible, in days.
 const PLAUSIBLE_DAYS: i32 = 730;
@@ -69,6 +69,12 @@ fn booked<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Vec<(Row<'a>, Option<i
     rows
 }
 
+/// The rows that are read as money in.
+fn credits<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Vec<Row<'a>> {
+    let rows = booked(layout, reader).into_iter();
+    rows.filter(|(_, amount)| *amount >= Some(0)).map(|it| it.0).collect()
+}
+
 /// The values of the unread columns that hold single short words, if nothing else in the table shows a direction. In
 /// any language, one of them can mean money out.
 pub(crate) fn possible_marks(layout: &Layout, reader: &Reader<'_>) -> BTreeSet<String> {
@@ -110,11 +116,11 @@ fn wildcard(at: usize) -> String {
     format!("{}:*", at + 1)
 }
 
-/// The unread columns in which a new phrase, digit or empty cell can mean money out, each with its confirmed labels.
-/// A column with more than [`LABELS_MAX`] has free text, in which only [`names_debit`] counts.
+/// The unread columns in which a new value can mean that money has left or has not arrived, each with its confirmed
+/// labels. A column with more than [`LABELS_MAX`] has free text, in which only [`names_debit`] counts.
 fn watched_columns(layout: &Layout, reader: &Reader<'_>, mapping: &Mapping) -> Vec<(usize, BTreeSet<String>)> {
     let mut watched = Vec::new();
-    let unread = (0..layout.headings.len()).filter(|at| !reader.has_direction() && !reader.header.is_read(*at));
+    let unread = (0..layout.headings.len()).filter(|at| !reader.header.is_read(*at));
     for at in unread.take(WATCHED_COLUMNS_MAX) {
         let start = format!("{}:", at + 1);
         let confirmed = mapping.directions.keys().filter(|it| it.starts_with(&start));
@@ -126,12 +132,12 @@ fn watched_columns(layout: &Layout, reader: &Reader<'_>, mapping: &Mapping) -> V
     watched
 }
 
-/// Adds the labels of a sheet's transactions to a mapping.
+/// Adds the labels of a sheet's credits to a mapping.
 pub(crate) fn confirm_labels(layout: &Layout, mapping: &mut Mapping) {
     let reader = Reader::new(layout, mapping, None);
-    let (rows, columns) = (booked(layout, &reader), watched_columns(layout, &reader, mapping));
+    let (rows, columns) = (credits(layout, &reader), watched_columns(layout, &reader, mapping));
     for (at, mut labels) in columns {
-        labels.extend(rows.iter().map(|(row, _)| label(at, row.text(at))));
+        labels.extend(rows.iter().map(|row| label(at, row.text(at))));
         if labels.len() > LABELS_MAX {
             mapping.directions.retain(|it, _| !labels.contains(it));
             labels = BTreeSet::from([wildcard(at)]);
@@ -146,23 +152,23 @@ fn names_debit(cell: &str) -> bool {
     cell != "-" && is_out(cell) == Some(true) || words.any(|it| is_out(it) == Some(true))
 }
 
-/// The lines that may be unsigned debits: for each watched column the first one with a new label, for each other unread
-/// column the first one that names a debit, and [`unmarked_line`]. A column of marks has fewer values than one of
-/// names, so its line comes before theirs.
+/// The credits that may be none: for each watched column the first one with a new label, for each other unread column
+/// the first one that names a debit, and [`unmarked_line`]. A column of marks has fewer values than one of names, so
+/// its line comes before theirs.
 pub(crate) fn unconfirmed_lines(layout: &Layout, reader: &Reader<'_>, mapping: &Mapping) -> Vec<u64> {
-    let (rows, mut found) = (booked(layout, reader), Vec::new());
+    let (rows, mut found) = (credits(layout, reader), Vec::new());
     let watched = watched_columns(layout, reader, mapping);
     for at in (0..layout.headings.len()).filter(|at| !reader.has_direction() && !reader.header.is_read(*at)) {
         if watched.iter().all(|it| it.0 != at)
-            && let Some((row, _)) = rows.iter().find(|(row, _)| names_debit(row.text(at)))
+            && let Some(row) = rows.iter().find(|row| names_debit(row.text(at)))
         {
             found.push((0, row.line));
         }
     }
     for (at, confirmed) in watched {
-        let labels = Vec::from_iter(rows.iter().map(|(row, _)| label(at, row.text(at))));
+        let labels = Vec::from_iter(rows.iter().map(|row| label(at, row.text(at))));
         if let Some(first) = labels.iter().position(|it| !confirmed.contains(it)) {
-            found.push((BTreeSet::from_iter(&labels).len(), rows[first].0.line));
+            found.push((BTreeSet::from_iter(&labels).len(), rows[first].line));
         }
     }
     found.sort_unstable();
@@ -272,22 +278,18 @@ pub(crate) fn unknown_status<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Opt
     })
 }
 
-/// Whether the known headings of a table leave its directions, statuses, currency or order of dates open.
+/// Whether the known headings of a table leave its directions, statuses, currency or order of dates open. Any column
+/// with an unknown heading can change the meaning of a line, unless it has dates, money, accounts or references.
 pub(crate) fn is_doubtful(layout: &Layout, reader: &Reader<'_>, latest: Option<Date>) -> bool {
     let rows = dated(layout, reader);
     let cells = |at: usize| {
         let cells = rows.iter().map(move |(row, _)| row.text(at));
         cells.filter(|cell| !cell.is_empty())
     };
-    let has_direction = reader.has_direction();
-    let has_currency = reader.header.currency.is_some() || reader.header.best(Column::Currency).is_some();
-    let is_open = |at: usize| {
-        let is_code = |it: &str| it.len() == 3 && currency_in(it).is_some();
-        let has_codes = cells(at).next().is_some() && cells(at).all(is_code);
-        let is_money = |it| is_amount(it) && decimal_point(it).is_some();
-        let is_harmless = cells(at).all(|it| is_date(it) || is_money(it) || Iban::parse(it).is_some())
-            || cells(at).any(|it| !ids_in(it).is_empty());
-        !has_direction && !is_harmless || !has_currency && has_codes || cells(at).any(|it| is_booked(it) == Some(false))
+    let is_money = |it: &str| is_amount(it) && decimal_point(it).is_some();
+    let is_harmless = |at: usize| {
+        cells(at).all(|it| is_date(it) || is_money(it) || Iban::parse(it).is_some())
+            || cells(at).any(|it| !ids_in(it).is_empty())
     };
     let mut unread = (0..layout.headings.len()).filter(|at| !reader.header.is_known(*at));
     // Under `Info`, banks write any remark.
@@ -295,8 +297,7 @@ pub(crate) fn is_doubtful(layout: &Layout, reader: &Reader<'_>, latest: Option<D
     let mut statuses = reader.header.all(Column::Status).filter(|at| !is_remark(*at));
     let dates = Vec::from_iter(rows.iter().map(|(row, _)| reader.cell(*row, Column::Date)));
     let is_day_first = dates.iter().all(|it| date(it, DateOrder::DayFirst).is_some());
-    unread.any(is_open)
-        || unknown_status(layout, reader).is_some()
+    !unread.all(is_harmless)
         || statuses.any(|at| cells(at).any(|it| is_booked(it).is_none()))
         || is_day_first && date_order(&dates, latest) != DateOrder::DayFirst
         || has_unread_debits(layout, reader)

@@ -37,7 +37,7 @@ pub struct Mapping {
     /// Whether negative amounts are money in, unless a column has the direction.
     pub is_inverted: bool,
     /// Whether a value of the direction column means money out, by its [`Mapping::key`]. Usual marks need no entry.
-    /// Without such a column, these are the words and labels of [`Tables::confirm`](crate::Tables::confirm).
+    /// It also has the words and labels of [`Tables::confirm`](crate::Tables::confirm).
     pub directions: BTreeMap<String, bool>,
     /// Whether a status means that the bank has booked the line, in the same form.
     pub statuses: BTreeMap<String, bool>,

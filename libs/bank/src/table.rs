@@ -66,8 +66,8 @@ impl Tables {
         dates_of(&self.layouts[0], mapping, latest)
     }
 
-    /// Notes in a stated mapping without directions which words and labels the lines have had that it reads as money
-    /// in. A later file with another one is then not read until a clerk has seen it.
+    /// Notes in a stated mapping which words and labels the lines that it reads as money in have had in unused columns.
+    /// A later file with another one is then not read until a clerk has seen it.
     pub fn confirm(&self, mapping: &mut Mapping) {
         let layout = &self.layouts[0];
         for mark in possible_marks(layout, &Reader::new(layout, mapping, None)) {
@@ -130,23 +130,25 @@ fn read_sheet(
         None if is_doubtful(layout, &reader, reading.latest) => {
             return Err(StatementError::Unconfirmed);
         }
-        Some(mapping) if !reading.is_stated && !reader.has_signs => {
-            let marks = possible_marks(layout, &reader);
-            let is_new = marks.iter().any(|it| mapping.directions.get(it) != Some(&false));
-            if is_new || has_unread_debits(layout, &reader) || !unconfirmed_lines(layout, &reader, mapping).is_empty() {
-                return Err(StatementError::Unconfirmed);
-            }
-        }
         _ => {}
-    }
-    if let Some((line, mark)) = unsigned_debit(layout, &reader) {
-        return Err(invalid("line", line, "mark for money in", mark));
     }
     if let Some((line, status)) = unbooked_line(layout, &reader) {
         return Err(invalid("line", line, "status of a booked line", status));
     }
     if let Some((_, line, status)) = unknown_status(layout, &reader) {
         return Err(invalid("line", line, "status", status));
+    }
+    if let Some(mapping) = reading.mapping.filter(|_| !reading.is_stated) {
+        let marks = possible_marks(layout, &reader);
+        if marks.iter().any(|it| mapping.directions.get(it) != Some(&false))
+            || !reader.has_signs && has_unread_debits(layout, &reader)
+            || !unconfirmed_lines(layout, &reader, mapping).is_empty()
+        {
+            return Err(StatementError::Unconfirmed);
+        }
+    }
+    if let Some((line, mark)) = unsigned_debit(layout, &reader) {
+        return Err(invalid("line", line, "mark for money in", mark));
     }
     let known = layout.known.as_ref().map(|_| reader_of(&by_headings));
     let earlier = Vec::from_iter(reading.earlier.iter().map(reader_of));

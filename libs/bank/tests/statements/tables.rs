@@ -97,7 +97,7 @@ fn currency_codes_under_an_unknown_heading_are_not_ignored() {
 
 #[test]
 fn a_column_of_currencies_is_read_although_the_mapping_lacks_it() {
-    let mapping = Mapping {
+    let mut mapping = Mapping {
         columns: Mapping::parse_columns("1:date,2:amount,3:reference").expect("a list"),
         ..Mapping::default()
     };
@@ -109,6 +109,7 @@ fn a_column_of_currencies_is_read_although_the_mapping_lacks_it() {
     ] {
         let lines = format!("12.03.2027;1200,00;REF;SEK\n12.03.2027;-50,50;Rent;{other}");
         let tables = open(&format!("Date;Amount;Reference;{heading}\n{lines}"));
+        tables.confirm(&mut mapping);
         let statements = tables.read(as_stored(&mapping)).expect(heading);
         assert_eq!(statements[0].entries[0].currency, expected, "{heading}");
     }
@@ -118,7 +119,7 @@ fn a_column_of_currencies_is_read_although_the_mapping_lacks_it() {
 fn references_are_found_in_every_cell_without_a_mapping() {
     for text in [
         "Data;Descrizione;Importo;Altro\n12/03/2027;Bonifico;1200,00;Ada REF\n12/03/2027;Affitto;-50,50;",
-        "Date;Text;Amount;A;B\n12.03.2027;Transfer;1200,00;RE1;RE2\n12.03.2027;Rent;-50,50;;",
+        "Date;Text;Amount;Name;Payee\n12.03.2027;Transfer;1200,00;RE1;RE2\n12.03.2027;Rent;-50,50;;",
         "Date;Text;Amount\n12.03.2027;Transfer;1199.9999999999998\n;Ada RE1;\n;RE2;\n12.03.2027;Rent;-50.5",
     ] {
         assert_read(&open(text), None, text);
@@ -200,6 +201,22 @@ fn an_unknown_status_in_an_unused_column_stops_the_import() {
         proposal.statuses = [("final".into(), true), ("held".into(), false)].into();
         assert_read(&tables, Some(&proposal), &text);
     }
+}
+
+#[test]
+fn a_status_in_an_unknown_language_is_not_read_until_it_is_confirmed() {
+    let table = |credit: &str, debit: &str| {
+        let lines = format!("12.03.2027;1200,00;REF;{credit}\n12.03.2027;-50,50;Rent;{debit}");
+        open(&format!("Date;Amount;Reference;Fázis\n{lines}"))
+    };
+    let (booked, pending) = ("Könyvelt", "Függő");
+    let first = table(booked, pending);
+    assert_eq!(first.read(Reading::default()), Err(StatementError::Unconfirmed));
+    let mut mapping = first.overview(Reading::default()).mapping;
+    first.confirm(&mut mapping);
+    assert!(table(booked, "Zárolt").read(as_stored(&mapping)).is_ok());
+    let later = table(pending, booked);
+    assert_eq!(later.read(as_stored(&mapping)), Err(StatementError::Unconfirmed));
 }
 
 #[test]
