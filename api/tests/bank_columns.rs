@@ -64,6 +64,20 @@ async fn a_layout_is_confirmed_once_and_its_debits_pay_nothing() {
     assert_eq!(refusal["table"]["query"]["columns"], "1:date,2:amount,3:reference");
 }
 
+#[tokio::test]
+async fn the_preview_of_a_mapping_shows_the_line_with_a_new_value() {
+    let office = Office::open().await;
+    let credits = format!("{TODAY};Bejövő utalás;7,00;Gift\n").repeat(8);
+    let query = "?columns=1:date,3:amount,4:reference";
+    for kind in ["Azonnali utalás", "Card payment"] {
+        let file = format!("When;Kind;Sum;Why\n{credits}{TODAY};{kind};9,00;Other");
+        office.send(&file, "").await.refused(422, "STATEMENT_INVALID");
+        let preview = office.send(&file, &format!("{query}&dry_run=true")).await.expect(200);
+        assert!(preview["table"]["samples"].to_string().contains(kind), "{kind}");
+        office.send(&file, query).await.expect(200);
+    }
+}
+
 /// Stores again the bank records whose content `change` has changed. Returns their number.
 pub async fn rewrite_records(server: &TestServer, change: impl Fn(&mut Value)) -> usize {
     let (secrets, people) = (&server.context.config.people, server.backend.copy().2);

@@ -1,6 +1,6 @@
 //! Reasons why a table is not read until a clerk has confirmed its columns.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
 use spreadsheets::Row;
@@ -152,9 +152,9 @@ fn names_debit(cell: &str) -> bool {
     cell != "-" && is_out(cell) == Some(true) || words.any(|it| is_out(it) == Some(true))
 }
 
-/// The credits that may be none: for each watched column the first one with a new label, for each other unread column
-/// the first one that names a debit, and [`unmarked_line`]. A column of marks has fewer values than one of names, so
-/// its line comes before theirs.
+/// The credits that may be none: for each watched column the first one with each new label, for each other unread
+/// column the first one that names a debit, and [`unmarked_line`]. A column of marks has fewer values than one of
+/// names, so its lines come first. Free text gives only one line.
 pub(crate) fn unconfirmed_lines(layout: &Layout, reader: &Reader<'_>, mapping: &Mapping) -> Vec<u64> {
     let (rows, mut found) = (credits(layout, reader), Vec::new());
     let watched = watched_columns(layout, reader, mapping);
@@ -166,10 +166,14 @@ pub(crate) fn unconfirmed_lines(layout: &Layout, reader: &Reader<'_>, mapping: &
         }
     }
     for (at, confirmed) in watched {
-        let labels = Vec::from_iter(rows.iter().map(|row| label(at, row.text(at))));
-        if let Some(first) = labels.iter().position(|it| !confirmed.contains(it)) {
-            found.push((BTreeSet::from_iter(&labels).len(), rows[first].line));
+        let mut firsts = BTreeMap::new();
+        for row in &rows {
+            firsts.entry(label(at, row.text(at))).or_insert(row.line);
         }
+        let count = firsts.len();
+        firsts.retain(|it, _| !confirmed.contains(it));
+        let shown = if count > LABELS_MAX { 1 } else { count };
+        found.extend(firsts.into_values().take(shown).map(|line| (count, line)));
     }
     found.sort_unstable();
     let lines = found.into_iter().map(|(_, line)| line);

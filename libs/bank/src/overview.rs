@@ -40,7 +40,8 @@ pub struct Sample {
     pub is_out: Option<bool>,
 }
 
-pub(crate) fn overview(layout: &Layout, mut mapping: Mapping) -> Overview {
+/// The samples prefer lines with values that `stored` lacks, because a stated mapping already has those of its file.
+pub(crate) fn overview(layout: &Layout, mut mapping: Mapping, stored: &Mapping) -> Overview {
     let reader = Reader::new(layout, &mapping, None);
     let rows = layout.body().take(ENTRIES_MAX).map(|row| (row, reader.kind(row)));
     let rows: Vec<(Row<'_>, Option<bool>)> = rows
@@ -55,9 +56,12 @@ pub(crate) fn overview(layout: &Layout, mut mapping: Mapping) -> Overview {
         rows.take(SAMPLES_PER_DIRECTION)
     };
     let mut chosen = BTreeMap::new();
-    let unconfirmed = unconfirmed_lines(layout, &reader, &mapping).into_iter();
-    let unconfirmed = unconfirmed.filter_map(|line| rows.iter().find(|it| it.0.line == line));
-    let preferred = unconfirmed.chain(of(true)).chain(of(false));
+    let unconfirmed = [&mapping, stored].map(|it| unconfirmed_lines(layout, &reader, it));
+    let unconfirmed = unconfirmed
+        .into_iter()
+        .flatten()
+        .filter_map(|line| rows.iter().find(|it| it.0.line == line));
+    let preferred = of(true).take(1).chain(unconfirmed).chain(of(true)).chain(of(false));
     for (row, is_out) in preferred.chain(rows.iter().take(SAMPLES)) {
         if chosen.len() < SAMPLES {
             let cell = |at| shortened(row.text(at), CELL_CHARS_MAX);

@@ -82,7 +82,8 @@ impl Tables {
     pub fn overview(&self, reading: Reading<'_>) -> Overview {
         let proposal = || propose(&self.layouts[0], reading.own, reading.latest);
         let mapping = reading.mapping.cloned().unwrap_or_else(proposal);
-        overview(&self.layouts[0], mapping)
+        let none = Mapping::default();
+        overview(&self.layouts[0], mapping, reading.earlier.last().unwrap_or(&none))
     }
 
     /// A statement for each account in each sheet.
