@@ -23,7 +23,9 @@ const WATCHED_COLUMNS_MAX: usize = 32;
 /// A cell with more digits is a time, a date, an account or an id.
 const LABEL_DIGITS_MAX: usize = 3;
 /// Headings of statuses, beside those that contain `status`.
-const STATUS_HEADINGS: &str = "state statut etat estado stato zustand allapot stav tila durum";
+const STATUS_HEADINGS: &str = "statut zustand allapot stav tila durum";
+/// Headings of statuses that also mean a region or a country. A clerk decides which it is.
+const STATE_HEADINGS: &str = "state etat estado stato";
 
 /// The order that reads all dates. If several do, it is the day first, unless another one gives more recent dates that
 /// are not after `latest`, or is the only one that stays before it.
@@ -262,18 +264,21 @@ pub(crate) fn unbooked_line<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Opti
 }
 
 /// The column, line and value of the first unknown status in an unused column. A column has statuses if its heading or
-/// half of its values show that.
+/// half of its values show that, unless it can be part of an address.
 pub(crate) fn unknown_status<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Option<(usize, u64, &'a str)> {
     let (rows, has_status) = (booked(layout, reader), reader.header.best(Column::Status).is_some());
     let columns = layout.headings.iter().enumerate();
     let mut unused = columns.filter(|(at, _)| !reader.header.is_known(*at));
     unused.find_map(|(at, heading)| {
         let word = letters(heading);
+        if is_listed(STATE_HEADINGS, &word) {
+            return None;
+        }
         let is_named =
             word.contains("status") || is_listed(STATUS_HEADINGS, &word) || heading.to_lowercase().contains("статус");
         let cells = rows.iter().map(|(row, _)| (row.line, row.text(at)));
         let (usual, unknown): (Vec<_>, Vec<_>) = cells
-            .filter(|it| !matches!(it.1, "" | "-"))
+            .filter(|it| !matches!(it.1, "" | "-") && !is_date(it.1))
             .partition(|it| is_booked(it.1).is_some());
         // Beside the status of a line, a table can have that of an address.
         let has_statuses = is_named && !has_status || usual.len() >= unknown.len();

@@ -220,6 +220,25 @@ fn a_status_in_an_unknown_language_is_not_read_until_it_is_confirmed() {
 }
 
 #[test]
+fn a_column_that_is_only_named_like_a_status_can_stay_unused() {
+    for (heading, one, two) in [
+        ("State", "Bayern", "Hessen"),
+        ("State", "OK", "TX"),
+        ("Status changed", "12.03.2027", "13.03.2027"),
+    ] {
+        let lines = format!("12.03.2027;1200,00;REF;{one}\n12.03.2027;-50,50;Rent;{two}");
+        let tables = open(&format!("Date;Amount;Reference;{heading}\n{lines}"));
+        let mut mapping = Mapping {
+            columns: Mapping::parse_columns("1:date,2:amount,3:reference").expect("a list"),
+            ..Mapping::default()
+        };
+        tables.confirm(&mut mapping);
+        assert_read(&tables, Some(&mapping), &lines);
+        assert!(tables.read(as_stored(&mapping)).is_ok(), "{lines}");
+    }
+}
+
+#[test]
 fn two_unknown_letters_are_proposed_as_the_direction() {
     let tables = open("When;Sum;Sign;Why\n12.03.2027;1200,00;Π;REF\n12.03.2027;50,50;Χ;Rent");
     let proposal = tables.overview(Reading::default()).mapping;
