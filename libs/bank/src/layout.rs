@@ -1,13 +1,17 @@
 //! The position of the headings and the transactions in a sheet, and the name by which its layout is recognized again.
 
+use std::sync::OnceLock;
+
 use spreadsheets::{Row, Sheet};
 
-use crate::columns::{COLUMNS_MAX, Header};
+use crate::columns::{COLUMNS_MAX, Column, Header};
 use crate::statement::{TEXT_BYTES_MAX, shortened};
-use crate::values::{is_amount, is_date};
+use crate::values::{currency_in, is_amount, is_date, letters};
 
 /// Rows from which a layout and the content of its columns are judged.
 pub(crate) const SAMPLE_ROWS: usize = 300;
+/// Parts of the headings of currencies other than that of the booked amount.
+const OTHER_CURRENCY_STEMS: &str = "orig urspr oorspr foreign fremd local instructed fee gebuhr frais";
 
 pub(crate) struct Layout {
     pub sheet: Sheet,
@@ -21,6 +25,7 @@ pub(crate) struct Layout {
     pub known: Option<Header>,
     /// Equal for the exports of one bank, whatever their period.
     pub name: String,
+    currency_columns: OnceLock<Vec<usize>>,
 }
 
 /// Rates a row for the choice of a text's separator: known headings first, then transactions with many cells.
@@ -122,6 +127,7 @@ impl Layout {
             headings: Vec::new(),
             known: known.map(|(_, header)| header),
             name: String::new(),
+            currency_columns: OnceLock::new(),
         };
         let (header, sample) = (layout.header(), layout.sample());
         let widths = sample.iter().copied().chain(header).map(|row| row.width);
@@ -166,6 +172,22 @@ impl Layout {
     pub fn sample(&self) -> Vec<Row<'_>> {
         let rows = self.body().take(SAMPLE_ROWS);
         rows.filter(|row| is_transaction(row.filled())).collect()
+    }
+
+    /// The columns that can have the currencies of the booked amounts, the most likely one first.
+    pub fn currency_columns(&self) -> &[usize] {
+        self.currency_columns.get_or_init(|| {
+            let rows = self.transactions();
+            let is_code = |cell: &str| cell.len() == 3 && currency_in(cell).is_some();
+            let codes = |at: usize| rows.iter().filter(|row| is_code(row.text(at))).count();
+            let named = Header::of(self.headings.iter().map(String::as_str)).best(Column::Currency);
+            let others = (0..self.headings.len()).filter(|at| {
+                let heading = letters(&self.headings[*at]);
+                // A column that only few lines fill has the currencies of payments abroad.
+                codes(*at) * 2 > rows.len() && !OTHER_CURRENCY_STEMS.split(' ').any(|it| heading.contains(it))
+            });
+            named.into_iter().filter(|at| codes(*at) > 0).chain(others).collect()
+        })
     }
 
     /// All rows that look like transactions. A longer table is refused anyway.

@@ -19,8 +19,6 @@ const BALANCES: &str = "openingbalance closingbalance balancebroughtforward bala
     saldocontabileiniziale saldocontabilefinale saldoal likutispradziai likutispabaigai apyvarta total summe";
 /// Beginnings of what such lines have in place of a date.
 const BALANCE_STEMS: &str = "saldo solde balance total summe kontostand opening closing";
-/// Parts of the headings of currencies other than that of the booked amount.
-const OTHER_CURRENCY_STEMS: &str = "orig urspr oorspr foreign fremd local instructed fee gebuhr frais";
 /// Characters of a row in which references are searched.
 const SEARCHED_CHARS_MAX: usize = 8_000;
 
@@ -65,25 +63,6 @@ pub(crate) fn whole(row: Row<'_>) -> String {
     cells.take(SEARCHED_CHARS_MAX).collect()
 }
 
-/// The column of currencies that a mapping lacks. It is read anyway, or foreign money would count as the house's.
-fn unused_currency(layout: &Layout, mapping: &Mapping) -> Option<usize> {
-    if !mapping.positions(Column::Currency).is_empty() {
-        return None;
-    }
-    let rows = layout.transactions();
-    let is_code = |cell: &str| cell.len() == 3 && currency_in(cell).is_some();
-    let codes = |at: usize| rows.iter().filter(|row| is_code(row.text(at))).count();
-    let is_unused = |at: &usize| !mapping.columns.contains_key(at);
-    let named = Header::of(layout.headings.iter().map(String::as_str)).best(Column::Currency);
-    named.filter(|at| is_unused(at) && codes(*at) > 0).or_else(|| {
-        (0..layout.headings.len()).filter(is_unused).find(|at| {
-            let heading = letters(&layout.headings[*at]);
-            // A column that only few lines fill has the currencies of payments abroad.
-            codes(*at) * 2 > rows.len() && !OTHER_CURRENCY_STEMS.split(' ').any(|it| heading.contains(it))
-        })
-    })
-}
-
 impl<'a> Reader<'a> {
     /// A mapping without columns stands for the known headings.
     pub fn new(layout: &Layout, mapping: &'a Mapping, own: Option<&'a Iban>) -> Self {
@@ -91,7 +70,12 @@ impl<'a> Reader<'a> {
             (Some(known), true) => known.clone(),
             _ => {
                 let mut columns = mapping.columns.clone();
-                columns.extend(unused_currency(layout, mapping).map(|at| (at, Column::Currency)));
+                // Currencies are read although the mapping lacks them, or foreign money would count as the house's.
+                if mapping.positions(Column::Currency).is_empty()
+                    && let Some(at) = layout.currency_columns().iter().find(|at| !columns.contains_key(*at))
+                {
+                    columns.insert(*at, Column::Currency);
+                }
                 Header::mapped(&columns, &layout.headings)
             }
         };
