@@ -110,19 +110,16 @@ pub async fn resolve(
         let mut transfer = transfer.ok_or_else(unknown)?;
         context.rights(&caller).require_in(Task::People, books.house)?;
         books.catch_up_orders().await?;
-        let mut action = "bank.dismiss";
         match request.action {
             BankAction::Dismiss if is_hold => Box::pin(files::cancel(&books, &mut transfer)).await?,
             BankAction::Dismiss => Box::pin(files::dismiss(&books, &mut transfer)).await?,
-            // The bank has made it, so its payout stays.
             BankAction::Refund if !is_hold && transfer.content.is_removed => {
-                transfer.close();
-                action = "bank.refund";
+                return Box::pin(files::settle(&books, &audit, transfer)).await;
             }
             _ => return Err(unknown()),
         }
         let about = format!("{} amount {}", text::id(transfer.id), transfer.content.cents);
-        let entry = Some(audit.entry(context, action, about));
+        let entry = Some(audit.entry(context, "bank.dismiss", about));
         let mut records = vec![books.next(&mut transfer)];
         let order = transfer.order.filter(|_| !transfer.content.is_debt);
         records.extend(note_spare(&books, order, Money(transfer.content.cents))?);

@@ -188,6 +188,14 @@ pub(super) async fn dismiss(books: &Books, transfer: &mut Record<Transfer>) -> R
     cancel(books, transfer).await
 }
 
+/// Closes and saves a removed transfer that the bank has made. Its payout stays.
+pub(super) async fn settle(books: &Books, audit: &AuditContext, mut transfer: Record<Transfer>) -> Result<(), Problem> {
+    transfer.close();
+    let about = format!("{} amount {}", text::id(transfer.id), transfer.content.cents);
+    let entry = audit.entry(&books.context, "bank.refund", about);
+    books.save(Some(entry), vec![books.next(&mut transfer)]).await
+}
+
 /// Closes a transfer that the bank does not make. Its payout is cancelled first, so the refund is owed again. The
 /// result has to be saved.
 pub(super) async fn cancel(books: &Books, transfer: &mut Record<Transfer>) -> Result<(), Problem> {

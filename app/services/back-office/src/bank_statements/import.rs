@@ -155,12 +155,8 @@ async fn carry_out(
         }
     }
     // If a clerk has confirmed one as unpaid meanwhile, this fails, and the next round lists its debit.
-    for mut transfer in std::mem::take(&mut plan.made).into_values() {
-        transfer.close();
-        let about = format!("{} amount {}", text::id(transfer.id), transfer.content.cents);
-        let logged = audit.entry(&books.context, "bank.refund", about);
-        let records = vec![books.next(&mut transfer)];
-        books.save(Some(logged), records).await?;
+    for transfer in std::mem::take(&mut plan.made).into_values() {
+        files::settle(books, audit, transfer).await?;
     }
     for file in plan.sent_files.clone() {
         files::close_file(books, audit, file).await?;
