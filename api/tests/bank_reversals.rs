@@ -61,6 +61,21 @@ impl Office {
         assert_eq!(self.import(&table(&[("50", &order.1)])).await, [1, 0, 0, 0]);
         order
     }
+
+    /// An order and the unsent file with its refund, which a debit of 20.00 holds.
+    async fn held_refund(&self) -> ((String, String), Value) {
+        let order = self.paid(1).await;
+        self.refund(&order.0).await;
+        let file = self.create_file().await.expect(201);
+        self.import(&table(&[("-20", &order.1)])).await;
+        (order, file)
+    }
+
+    #[track_caller]
+    fn assert_paid_out(&self, order: &str) {
+        let money = self.money(order);
+        assert_eq!((money.paid_out, money.owed), (Money(5_000), Money::ZERO));
+    }
 }
 
 pub fn action(name: &str) -> Value {
@@ -533,17 +548,13 @@ async fn a_refund_by_hand_replaces_its_transfer_in_an_unsent_file() {
     let refund = json!({"action": "refund", "order": by_hand.0});
     office.decide("reversal", refund).await;
     assert_eq!(office.bank().await["files"][0]["count"], 1);
-    let money = office.money(&by_hand.0);
-    assert_eq!((money.paid_out, money.owed), (Money(5_000), Money::ZERO));
+    office.assert_paid_out(&by_hand.0);
 }
 
 #[tokio::test]
 async fn a_dismissed_transfer_is_owed_again_less_a_partial_reversal() {
     let office = Office::open().await;
-    let order = office.paid(1).await;
-    office.refund(&order.0).await;
-    office.create_file().await.expect(201);
-    office.import(&table(&[("-20", &order.1)])).await;
+    let (order, _) = office.held_refund().await;
     office.decide("reversal", action("reverse")).await;
     office.dismiss_transfer(&order.0).await;
     let money = office.money(&order.0);
@@ -557,10 +568,7 @@ async fn a_dismissed_transfer_is_owed_again_less_a_partial_reversal() {
 #[tokio::test]
 async fn a_transfer_that_is_removed_from_its_file_is_not_payable_again() {
     let office = Office::open().await;
-    let order = office.paid(1).await;
-    office.refund(&order.0).await;
-    office.create_file().await.expect(201);
-    office.import(&table(&[("-20", &order.1)])).await;
+    let (order, _) = office.held_refund().await;
     for _ in 0..2 {
         office.decide_transfer(&order.0, "entry_id", "dismiss").await;
     }
@@ -573,17 +581,13 @@ async fn a_transfer_that_is_removed_from_its_file_is_not_payable_again() {
     // The bank had the file.
     office.decide_transfer(&order.0, "entry_id", "refund").await;
     assert_eq!(office.bank().await["transfers"], json!([]));
-    let money = office.money(&order.0);
-    assert_eq!((money.paid_out, money.owed), (Money(5_000), Money::ZERO));
+    office.assert_paid_out(&order.0);
 }
 
 #[tokio::test]
 async fn a_removed_transfer_that_a_statement_shows_cannot_be_confirmed_as_unpaid() {
     let office = Office::open().await;
-    let order = office.paid(1).await;
-    office.refund(&order.0).await;
-    office.create_file().await.expect(201);
-    office.import(&table(&[("-20", &order.1)])).await;
+    let (order, _) = office.held_refund().await;
     office.decide_transfer(&order.0, "entry_id", "dismiss").await;
     office.decide("reversal", action("dismiss")).await;
     let removed = office.bank().await["transfers"][0].take();
@@ -596,8 +600,7 @@ async fn a_removed_transfer_that_a_statement_shows_cannot_be_confirmed_as_unpaid
     let path = format!("/api/v1/organizer/bank/entries/{hold}");
     let answer = office.server.post(&path, &office.olga, action("dismiss")).await;
     assert_eq!(answer.status, 404);
-    let money = office.money(&order.0);
-    assert_eq!((money.paid_out, money.owed), (Money(5_000), Money::ZERO));
+    office.assert_paid_out(&order.0);
 }
 
 /// The return of a payment is rewritten as a refund that a new file has stored, but not yet paid out.
@@ -625,12 +628,9 @@ async fn a_transfer_whose_payout_can_still_be_recorded_is_not_dismissed() {
 async fn a_transfer_stays_in_its_file_if_the_debit_that_has_held_it_was_unrelated() {
     let office = Office::open().await;
     let (server, olga) = (&office.server, &office.olga);
-    let order = office.paid(1).await;
-    office.refund(&order.0).await;
-    let file = office.create_file().await.expect(201);
+    let (order, file) = office.held_refund().await;
     let id = file["file_id"].as_str().expect("an id");
     let path = format!("/api/v1/organizer/bank/files/{id}");
-    office.import(&table(&[("-20", &order.1)])).await;
     server.get(&path, olga).await.refused(409, "PAYMENT_SUSPENDED");
     let held = office.bank().await["transfers"][0].take();
     assert_eq!(held["order_id"], order.0);
