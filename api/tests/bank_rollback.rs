@@ -4,6 +4,7 @@
 
 use ::after_sale::restore::BankRecords;
 use back_office::bank_statements::Comparison;
+use back_office::office::corrected_address::finish_moves;
 use ledger::command::RepairStep;
 use ledger::{Ledger, Money};
 use serde_json::{Value, json};
@@ -92,6 +93,7 @@ async fn a_repeated_booking_gives_the_tickets_to_the_corrected_address() {
     assert_eq!(office.import(&table(&[("50", &reference)])).await, [1, 0, 0, 0]);
 
     assert_eq!(office.repair_from(&copy).await.len(), 1);
+    finish_moves(&server.context).await;
     let shown = server.get(&format!("/api/v1/orders/{order}"), olga).await.expect(200);
     let path = format!("/api/v1/tickets/{}", shown["ticket_ids"][0].as_str().expect("an id"));
     let rita = server.sign_in(address).await;
@@ -100,20 +102,41 @@ async fn a_repeated_booking_gives_the_tickets_to_the_corrected_address() {
 
 #[tokio::test]
 async fn a_repair_repeats_the_lost_move_of_paid_tickets_to_the_corrected_address() {
-    let office = Office::open().await;
-    let (server, olga) = (&office.server, &office.olga);
-    let (order, _) = office.reserve(1).await;
-    let (path, cash) = (format!("{ORDERS}/{order}/pay"), json!({"method": "cash"}));
-    server.post(&path, olga, cash).await.expect(200);
-    let copy = office.copy();
-    let (path, address) = (format!("{ORDERS}/{order}/mail-address"), "rita@example.org");
-    server.patch(&path, olga, json!({ "email": address })).await.expect(200);
+    let (rita, mistyped) = ("rita@example.org", "riat@example.org");
+    for (kept, lost) in [(None, rita), (Some(mistyped), rita), (Some(mistyped), "")] {
+        let office = Office::open().await;
+        let (server, olga) = (&office.server, &office.olga);
+        let (order, _) = office.reserve(1).await;
+        let (path, cash) = (format!("{ORDERS}/{order}/pay"), json!({"method": "cash"}));
+        server.post(&path, olga, cash).await.expect(200);
+        let path = format!("{ORDERS}/{order}/mail-address");
+        if let Some(address) = kept {
+            server.patch(&path, olga, json!({ "email": address })).await.expect(200);
+        }
+        let copy = office.copy();
+        server.patch(&path, olga, json!({ "email": lost })).await.expect(200);
+        let shown = server.get(&format!("/api/v1/orders/{order}"), olga).await.expect(200);
+        let id = catalogue::text::parse_ticket(shown["ticket_ids"][0].as_str().expect("a ticket")).expect("an id");
+        let holder_and_revision = || {
+            server.backend.read_ledger(id.shard(), |it| {
+                (it.tickets().get(id).expect("a ticket").buyer, it.tickets().revision(id))
+            })
+        };
+        let (customer, _) = holder_and_revision();
 
-    assert!(office.repair_from(&copy).await.is_empty());
-    let shown = server.get(&format!("/api/v1/orders/{order}"), olga).await.expect(200);
-    let path = format!("/api/v1/tickets/{}", shown["ticket_ids"][0].as_str().expect("an id"));
-    let rita = server.sign_in(address).await;
-    assert_eq!(server.get(&path, &rita).await.expect(200)["status"], "valid");
+        assert!(office.repair_from(&copy).await.is_empty());
+        assert_ne!(holder_and_revision().0, customer);
+        finish_moves(&server.context).await;
+        let moved = holder_and_revision();
+        assert_eq!(moved.0, customer, "from {kept:?} to {lost:?}");
+        finish_moves(&server.context).await;
+        assert_eq!(holder_and_revision(), moved, "a second pass");
+        if lost == rita {
+            let path = format!("/api/v1/tickets/{}", catalogue::text::id(id.0));
+            let rita = server.sign_in(rita).await;
+            assert_eq!(server.get(&path, &rita).await.expect(200)["status"], "valid");
+        }
+    }
 }
 
 #[tokio::test]

@@ -3,10 +3,13 @@
 
 use std::time::Duration;
 
+use back_office::office::corrected_address::finish_moves;
 use ledger::office::OfficeWay;
 use locale::Language;
-use mail::MailSource;
+use mail::{MailSource, NoMessage};
 use sale::checkout::pay::pay_at_office;
+use sale::mails::OrderMails;
+use sale::orders::recipient::MailTo;
 use serde_json::{Value, json};
 use test_server::{Placement, TestServer, in_both_placements};
 
@@ -187,7 +190,7 @@ async fn tickets_go_to_the_corrected_address_only() {
 }
 
 #[tokio::test]
-async fn the_email_finishes_the_move_that_a_payment_has_left_out() {
+async fn the_email_waits_for_the_move_that_a_payment_has_left_out() {
     let server = TestServer::start().await;
     let olga = server.token("olga", "organizer").await;
     let event = event_of(&server, "olga").await;
@@ -207,14 +210,49 @@ async fn the_email_finishes_the_move_that_a_payment_has_left_out() {
     let paid = Box::pin(pay_at_office(&server.context, &held, cash.method(1), None)).await;
     assert!(paid.is_ok());
 
-    let source = back_office::mail_sources::of_orders(&server.context, id.home());
+    let source = OrderMails::new(server.context.clone(), id.home());
     let due = source.due_about(id).expect("a replica").expect("an email");
+    assert!(matches!(source.message(due).await, Err(NoMessage::NotNow(_))));
+    finish_moves(&server.context).await;
     assert_eq!(source.message(due).await.expect("it is written").to, address);
     assert!(source.is_due(&due), "no second email replaces it");
     let shown = server.get(&format!("/api/v1/orders/{order}"), &olga).await.expect(200);
     let path = format!("/api/v1/tickets/{}", shown["ticket_ids"][0].as_str().expect("an id"));
     let ben = server.sign_in(address).await;
     assert_eq!(server.get(&path, &ben).await.expect(200)["status"], "valid");
+}
+
+#[tokio::test]
+async fn an_order_that_an_earlier_release_has_corrected_keeps_its_codes() {
+    let server = TestServer::start().await;
+    let (context, olga) = (&server.context, server.token("olga", "organizer").await);
+    let event = event_of(&server, "olga").await;
+    let id = catalogue::text::parse_order(&sold(&server, &olga, &event).await).expect("an id");
+    let order = server.backend.read_ledger(id.home(), |it| it.order(id).cloned());
+    let order = order.expect("the order");
+    let stored = json!({"email": "ben@example.org", "language": "en", "after_erasure_ms": 0});
+    let stored: MailTo = serde_json::from_value(stored).expect("a record of 0.6.0");
+    let command = people::PeopleCommand::SetMailTo {
+        person: order.buyer,
+        order: id,
+        address: stored.seal(context),
+        until: context.backend.now().plus_ms(3_600_000),
+    };
+    context
+        .store_for(order.event, None, command)
+        .await
+        .expect("it is stored");
+
+    finish_moves(context).await;
+    let source = OrderMails::new(context.clone(), id.home());
+    let due = source.due_about(id).expect("a replica").expect("an email");
+    assert_eq!(source.message(due).await.expect("it is written").to, stored.email);
+    for ticket in order.tickets() {
+        let revision = server
+            .backend
+            .read_ledger(ticket.shard(), |it| it.tickets().revision(ticket));
+        assert_eq!(revision, 0);
+    }
 }
 
 in_both_placements!(a_mistyped_address_loses_the_tickets);

@@ -30,9 +30,9 @@ use super::closed_shop::{self, ResumeOrder};
 use super::config::{Config, ConfigError, Role};
 use super::front::service::{CoreParts, ForwardedRequests, ServiceForFronts};
 use super::leader_tasks::{
-    AlarmMailTask, ArchiveTask, CancelledEvents, CatalogueSync, DocumentFilesTask, DrawTask, MailTask, OutboxRelay,
-    PassNoticeTask, PaymentInboxTask, PaymentTask, PendingConsentTask, PlacementReconciler, ReconciliationTask,
-    ResaleWatchTask, RetentionTask, StandbyTask, TimedReleaseTask, WebhookTask,
+    AlarmMailTask, ArchiveTask, CancelledEvents, CatalogueSync, CorrectedAddressTask, DocumentFilesTask, DrawTask,
+    MailTask, OutboxRelay, PassNoticeTask, PaymentInboxTask, PaymentTask, PendingConsentTask, PlacementReconciler,
+    ReconciliationTask, ResaleWatchTask, RetentionTask, StandbyTask, TimedReleaseTask, WebhookTask,
 };
 use super::machines::{MachineFactory, Replicas};
 use super::membership::{Kept, ReconcilerStatus, RegistrationTask, ReplicaKeeper, Unregistered};
@@ -421,6 +421,9 @@ async fn start(
             context: context.clone(),
         }),
         Arc::new(PendingConsentTask {
+            context: context.clone(),
+        }),
+        Arc::new(CorrectedAddressTask {
             context: context.clone(),
         }),
         Arc::new(RetentionTask {

@@ -4,8 +4,7 @@
 use api_types::accounts::MailList;
 use api_types::problem::Problem;
 use base::Context;
-use futures::future::BoxFuture;
-use ledger::{OrderId, ShardId};
+use ledger::ShardId;
 use mail::AnySource;
 use sale::mails::OrderMails;
 use sale::mails::dev_mails::{MAILS_MAX, list};
@@ -13,7 +12,6 @@ use sale::mails::dev_mails::{MAILS_MAX, list};
 use crate::event_settlement::SettlementMails;
 use crate::letters::{EventReminderMails, LetterMails};
 use crate::office::ReminderMails;
-use crate::office::corrected_address::finish_move;
 use crate::phases::BallotMails;
 
 const KINDS_PER_SHARD: usize = 2;
@@ -29,30 +27,14 @@ pub fn of_system_group(context: &Context) -> [Box<dyn AnySource>; 4] {
 }
 
 pub fn of_shard(context: &Context, shard: ShardId) -> [Box<dyn AnySource>; KINDS_PER_SHARD] {
+    let context = || context.clone();
     [
-        Box::new(of_orders(context, shard)),
+        Box::new(OrderMails::new(context(), shard)),
         Box::new(BallotMails {
-            context: context.clone(),
+            context: context(),
             shard,
         }),
     ]
-}
-
-/// The emails about a shard's orders. An order's email stays due until its tickets have moved to a corrected address,
-/// so the move does not depend on the request that has paid the order.
-pub fn of_orders(context: &Context, shard: ShardId) -> OrderMails {
-    fn prepare(context: &Context, order: OrderId) -> BoxFuture<'_, Result<(), Problem>> {
-        Box::pin(async move {
-            match finish_move(context, order).await {
-                Err(problem) if problem.code().is_final() => {
-                    tracing::error!(%order, ?problem, "tickets have not moved to their corrected address");
-                    Ok(())
-                }
-                result => result.map(drop),
-            }
-        })
-    }
-    OrderMails::new(context.clone(), shard).with_preparation(prepare)
 }
 
 /// The emails that a node with a mail server would send now, at most [`MAILS_MAX`] of each kind.

@@ -25,11 +25,10 @@ pub struct CorrectedAddress {
     until: Timestamp,
 }
 
-/// All corrected addresses in the local replica.
-pub async fn all(context: &Context) -> Result<Vec<CorrectedAddress>, Problem> {
-    let (mut found, mut next) = (Vec::new(), Some((BuyerId(0), OrderId(0))));
+/// Every stored [`MailTo`] in the local replica, with the key and the end of its order's file.
+pub async fn sealed_records(context: &Context) -> Vec<((BuyerId, OrderId), Bytes, Timestamp)> {
+    let (mut sealed, mut next) = (Vec::new(), Some((BuyerId(0), OrderId(0))));
     while let Some(from) = next {
-        let mut sealed = Vec::new();
         next = read_people(&*context.backend, |people, _| {
             let mut files = people.order_files_from(from);
             let page = files.by_ref().take(PAGE_FILES);
@@ -37,18 +36,25 @@ pub async fn all(context: &Context) -> Result<Vec<CorrectedAddress>, Problem> {
             sealed.extend(page.map(|(key, file)| (key, file.mail_to.clone(), file.until)));
             files.next().map(|(key, _)| key)
         });
-        for ((buyer, order), sealed, until) in sealed {
-            found.extend(open_mail_to(context, &sealed)?.and_then(|mail_to| {
-                let address = Address::parse(&mail_to.email)?;
-                Some(CorrectedAddress {
-                    owner: context.config.people.person_id(&address),
-                    order,
-                    buyer,
-                    mail_to,
-                    until,
-                })
-            }));
-        }
+        tokio::task::yield_now().await;
+    }
+    sealed
+}
+
+/// All corrected addresses in the local replica.
+pub async fn all(context: &Context) -> Result<Vec<CorrectedAddress>, Problem> {
+    let mut found = Vec::new();
+    for ((buyer, order), sealed, until) in sealed_records(context).await {
+        found.extend(open_mail_to(context, &sealed)?.and_then(|mail_to| {
+            let address = Address::parse(&mail_to.email)?;
+            Some(CorrectedAddress {
+                owner: context.config.people.person_id(&address),
+                order,
+                buyer,
+                mail_to,
+                until,
+            })
+        }));
         tokio::task::yield_now().await;
     }
     Ok(found)

@@ -22,11 +22,10 @@ use ledger::outcome::OrderPhase;
 use ledger::payments::AttemptKey;
 use ledger::{Money, OrderId};
 use sale::bank_transfer::reference;
-use sale::orders::recipient::corrected_recipient;
 
 use super::records::{Books, Entry, OrderBankState, Record};
 use super::{payments, posting};
-use crate::office::{corrected_address, pay};
+use crate::office::pay;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Standing {
@@ -178,18 +177,6 @@ pub(super) async fn finish(
     books.save(None, records).await.map(|()| obstacles)
 }
 
-/// Moves the tickets of a paid order to the address that a clerk has corrected, if there is one. It can be repeated.
-async fn follow_address(context: &Context, id: OrderId) -> Result<(), Problem> {
-    let order = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?;
-    if let Some(order) = order
-        && corrected_recipient(context, &order)?.is_some()
-    {
-        let record = context.event(order.event)?;
-        Box::pin(corrected_address::follow(context, &record, id)).await?;
-    }
-    Ok(())
-}
-
 async fn pay_order(
     books: &Books,
     audit: &AuditContext,
@@ -224,11 +211,7 @@ async fn pay_order(
     }
     // The order decides, and not the answer: an earlier attempt may have paid it, or may still do so.
     Ok(match standing(context, order)? {
-        (Standing::PaidByTransfer, _) => follow_address(context, order).await.err().map(|problem| {
-            let error = problem.code().error;
-            tracing::info!(error, "the tickets of a bank entry have not moved to their address yet");
-            BankReason::Unfinished
-        }),
+        (Standing::PaidByTransfer, _) => None,
         (Standing::PaidOtherwise, _) => Some(BankReason::Repeated),
         (Standing::Over, _) => Some(BankReason::Late),
         (Standing::Payable, _) if refusal == Some(Code::HOLD_EXPIRED) => Some(BankReason::Late),

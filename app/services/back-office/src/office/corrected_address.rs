@@ -4,29 +4,38 @@
 //! the address made them the order's buyer, the tickets move to the owner of the new address. Otherwise they get new
 //! codes. Tickets that were used or transferred stay as they are, and so does the order with its money.
 //! `sale::orders::find` decides who has access to it.
+//!
+//! Requests move the tickets themselves. A job of the system group's leader makes up for a request that has ended
+//! early, and for a rollback. The order's email waits meanwhile, so that it has no code that is about to become void.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+use std::time::Duration;
 
+use after_sale::account::corrected_addresses::sealed_records;
 use after_sale::holders::resales::unlist;
-use api_types::problem::{Code, Problem};
+use api_types::problem::Problem;
 use base::Context;
 use base::people::profile::Profile;
 use catalogue::EventRecord;
 use catalogue::backend::{SYSTEM, read_people};
+use futures::future::BoxFuture;
 use ledger::command::Command;
+use ledger::mail::OrderMail;
 use ledger::orders::Order;
-use ledger::outcome::OrderPhase;
 use ledger::quotas::Claimant;
-use ledger::scan::Movement;
 use ledger::{BuyerId, OrderId, TicketId};
 use people::PeopleCommand;
 use people::address::Address;
 use sale::orders::FoundOrder;
 use sale::orders::find::find;
+use sale::orders::misdirected::{
+    TicketsByHolder, has_usable_tickets, misdirected_tickets, rightful_holder, unused_by_holder,
+};
 use sale::orders::recipient::corrected_recipient;
-use sale::orders::reservation::is_by_clerk;
 
 use super::new_codes::{commit, renew};
+
+const PASS_INTERVAL: Duration = Duration::from_secs(2);
 
 /// Takes the tickets away from the order's present address, before it is replaced by `next`, or by the buyer's own.
 /// Returns whether codes have changed. The people's store has to have caught up.
@@ -36,33 +45,41 @@ pub(super) async fn move_tickets(
     order: &Order,
     next: Option<&Address>,
 ) -> Result<bool, Problem> {
-    let is_over = record.details.over_at().is_some_and(|end| end <= context.backend.now());
-    if order.phase() != OrderPhase::Paid || is_over {
+    if !has_usable_tickets(context, order) {
         return Ok(false);
     }
     let person = |address: &Address| context.config.people.person_id(address);
-    let present = corrected_recipient(context, order)?.as_ref().map(person);
-    let is_entered = read_people(&*context.backend, |people, _| {
-        people.customer(order.buyer, order.id).is_some() || people.person(order.buyer).is_some()
-    });
-    let moves = is_entered && is_by_clerk(context, order);
-    let to = next.filter(|_| moves).map_or(order.buyer, person);
-    let were_misdirected = present.is_some() && present != next.map(person);
+    let present = corrected_recipient(context, order)?;
+    let [from, to] = [present.as_ref(), next].map(|address| rightful_holder(context, order, address));
+    let were_misdirected = present.is_some() && present.as_ref().map(person) != next.map(person);
 
     context.catch_up_event(&record.plan).await?;
     let mut unused = unused_by_holder(context, order)?;
-    unused.retain(|holder, _| *holder == order.buyer || moves && Some(*holder) == present);
-    let staying = unused.remove(&to).filter(|_| were_misdirected).unwrap_or_default();
-    for ticket in &staying {
-        renew(context, *ticket).await?;
+    unused.retain(|holder, _| [order.buyer, from].contains(holder) && (*holder != to || were_misdirected));
+    let has_new_codes = !unused.is_empty();
+    hand_over(context, record, order, next, unused).await?;
+    Ok(has_new_codes)
+}
+
+/// Gives tickets new codes, and the holder that they have if the order's emails go to `address`.
+async fn hand_over(
+    context: &Context,
+    record: &EventRecord,
+    order: &Order,
+    address: Option<&Address>,
+    mut by_holder: TicketsByHolder,
+) -> Result<(), Problem> {
+    let to = rightful_holder(context, order, address);
+    for ticket in by_holder.remove(&to).unwrap_or_default() {
+        renew(context, ticket).await?;
     }
-    if let Some(address) = next.filter(|_| to != order.buyer && !unused.is_empty()) {
+    if let Some(address) = address.filter(|_| to != order.buyer && !by_holder.is_empty()) {
         enter_customer(context, order, address, true).await?;
     }
-    for (from, tickets) in &unused {
+    for (from, tickets) in &by_holder {
         give(context, record, tickets, *from, to).await?;
     }
-    Ok(!staying.is_empty() || !unused.is_empty())
+    Ok(())
 }
 
 /// Moves the tickets of an order that had its corrected address before it had tickets, and emails them.
@@ -79,62 +96,56 @@ pub(crate) async fn follow(context: &Context, record: &EventRecord, order: Order
     Ok(())
 }
 
-/// Makes up for a move that a request has not finished, or that a rollback has lost. Returns whether tickets have
-/// moved; the caller has to email them.
-pub(crate) async fn finish_move(context: &Context, id: OrderId) -> Result<bool, Problem> {
-    let is_sold_by_office = |order: &&Order| order.is_by_office() && order.phase() == OrderPhase::Paid;
-    let order = context.read(id.home(), |ledger, _| {
-        ledger.order(id).filter(is_sold_by_office).cloned()
-    })?;
-    let Some(order) = order else {
-        return Ok(false);
+/// Runs [`finish_moves`] at intervals until it is dropped.
+pub fn run_moves(context: Context) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        loop {
+            finish_moves(&context).await;
+            tokio::time::sleep(PASS_INTERVAL).await;
+        }
+    })
+}
+
+/// One pass over the corrected orders. The next one repeats what has failed.
+pub fn finish_moves(context: &Context) -> BoxFuture<'_, ()> {
+    Box::pin(async move {
+        for ((_, order), ..) in sealed_records(context).await {
+            match finish_move(context, order).await {
+                Ok(()) => tokio::task::yield_now().await,
+                Err(problem) if problem.code().is_temporary() => {
+                    tracing::debug!(%order, ?problem, "tickets move to their corrected address later");
+                }
+                Err(problem) => tracing::warn!(%order, ?problem, "tickets cannot move to their corrected address"),
+            }
+        }
+    })
+}
+
+async fn finish_move(context: &Context, id: OrderId) -> Result<(), Problem> {
+    let Some((order, _)) = unfinished_move(context, id)? else {
+        return Ok(());
     };
-    if corrected_recipient(context, &order)?.is_none() {
-        return Ok(false);
-    }
-    let record = context.event(order.event)?;
+    let (record, deadline) = (context.event(order.event)?, context.config.limits.deadline);
     context.catch_up_event(&record.plan).await?;
-    let with_buyer = unused_by_holder(context, &order)?.remove(&order.buyer);
-    for ticket in with_buyer.unwrap_or_default() {
-        // A ticket with a later code may have moved already, and come back to the buyer by a transfer.
-        if context.read(ticket.shard(), |ledger, _| ledger.tickets().revision(ticket))? == 0 {
-            // A clerk may have replaced the address that this replica has, and its owner must not get the tickets.
-            context.backend.catch_up(SYSTEM, context.config.limits.deadline).await?;
-            let Some(address) = corrected_recipient(context, &order)? else {
-                return Ok(false);
-            };
-            return Box::pin(move_tickets(context, &record, &order, Some(&address))).await;
-        }
+    context.backend.catch_up(SYSTEM, deadline).await?;
+    let Some((order, tickets)) = unfinished_move(context, id)? else {
+        return Ok(());
+    };
+    // First, because after the move nothing shows that the email is missing.
+    if !matches!(order.mail, OrderMail::Due(_)) {
+        commit(context, id.home(), Command::SendTickets { order: id }).await?;
     }
-    Ok(false)
+    let address = corrected_recipient(context, &order)?;
+    Box::pin(hand_over(context, &record, &order, address.as_ref(), tickets)).await
 }
 
-/// Runs [`finish_move`] after a rollback, and emails the tickets that have moved.
-pub(crate) async fn repeat_lost_move(context: &Context, order: OrderId) -> Result<(), Problem> {
-    if finish_move(context, order).await? {
-        commit(context, order.home(), Command::SendTickets { order }).await?;
-    }
-    Ok(())
-}
-
-fn unused_by_holder(context: &Context, order: &Order) -> Result<BTreeMap<BuyerId, Vec<TicketId>>, Problem> {
-    let mut unused = BTreeMap::<_, Vec<_>>::new();
-    for id in order.tickets() {
-        let holder = context.read(id.shard(), |ledger, _| {
-            let Some(ticket) = ledger.tickets().get(id) else {
-                return Err(Problem::new(Code::NOT_READY, "the tickets are being issued").retry_after_s(1));
-            };
-            let scans = ledger.tickets().scans(&ticket);
-            let is_used = scans
-                .iter()
-                .any(|scan| scan.movement == Movement::Entry && !scan.is_undone);
-            Ok((!is_used).then_some(ticket.buyer))
-        })??;
-        if let Some(holder) = holder {
-            unused.entry(holder).or_default().push(id);
-        }
-    }
-    Ok(unused)
+/// An order with its misdirected tickets; `None` if the local replicas show none.
+fn unfinished_move(context: &Context, id: OrderId) -> Result<Option<(Order, TicketsByHolder)>, Problem> {
+    let Some(order) = context.read(id.home(), |ledger, _| ledger.order(id).cloned())? else {
+        return Ok(None);
+    };
+    let tickets = misdirected_tickets(context, &order)?;
+    Ok((!tickets.is_empty()).then_some((order, tickets)))
 }
 
 /// Removes the customer's name from the record of the order's corrected address, before `next` replaces that address.

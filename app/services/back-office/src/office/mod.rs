@@ -4,7 +4,7 @@ pub mod answers;
 pub(crate) mod booking;
 pub mod cancelled;
 pub mod closings;
-pub(crate) mod corrected_address;
+pub mod corrected_address;
 pub mod counter;
 mod customer;
 pub mod debts;

@@ -24,6 +24,7 @@ use people::address::Address;
 use people::secrets::Purpose;
 use people::{Note, OrderFile, PeopleCommand};
 use sale::orders::corrections::report_correction;
+use sale::orders::misdirected::first_valid_revisions;
 use sale::orders::recipient::{MailTo, open_mail_to, order_file_of, own_address, stored_mail_to, unreadable};
 use sale::orders::{FoundOrder, answers_kept_until, find_visible};
 
@@ -116,15 +117,23 @@ pub async fn set_mail_to(
         }
     };
     let email = typed.as_ref().map(Address::to_string);
-    let address = seal_mail_to(context, &found, typed.as_ref(), request.language).await?;
+    let mut next = next_mail_to(context, &found, typed.as_ref(), request.language).await?;
     // First, so that a repeated request still finds the wrong address.
     let has_new_codes = match &found {
         FoundOrder::Open(order) => {
             let has_new_codes = Box::pin(move_tickets(context, &record, order, typed.as_ref())).await?;
             Box::pin(remove_name(context, order, typed.as_ref())).await?;
+            let earlier = next.first_valid.take().unwrap_or_default();
+            next.first_valid = Some(first_valid_revisions(context, order, typed.as_ref(), &earlier)?);
             has_new_codes
         }
         FoundOrder::Closed(_) => false,
+    };
+    let has_void_codes = next.first_valid.iter().flatten().any(|(_, revision)| *revision > 0);
+    let address = if email.is_none() && next.earlier.is_empty() && !has_void_codes {
+        Bytes::new()
+    } else {
+        next.seal(context)
     };
     let command = PeopleCommand::SetMailTo {
         person: buyer,
@@ -141,13 +150,13 @@ pub async fn set_mail_to(
     Ok(MailToView::new(own, email))
 }
 
-/// The next value of [`OrderFile::mail_to`]. It keeps the present one if the order has documents.
-async fn seal_mail_to(
+/// The next content of [`OrderFile::mail_to`]. It keeps the present one if the order has documents.
+async fn next_mail_to(
     context: &Context,
     found: &FoundOrder,
     email: Option<&Address>,
     language: Language,
-) -> Result<Bytes, Problem> {
+) -> Result<MailTo, Problem> {
     let until = match found {
         FoundOrder::Open(order) if order.invoice().is_some() => Some(context.finish_second().await),
         _ => None,
@@ -162,15 +171,13 @@ async fn seal_mail_to(
         language: email.map_or(Language::default(), |_| language),
         earlier: std::mem::take(&mut present.earlier),
         is_erased: false,
+        first_valid: present.first_valid.take(),
     };
     let differs = (&next.email, next.language) != (&present.email, present.language);
     if let Some(until) = until.filter(|_| differs) {
         next.earlier.push(until, present);
     }
-    if email.is_none() && next.earlier.is_empty() {
-        return Ok(Bytes::new());
-    }
-    Ok(next.seal(context))
+    Ok(next)
 }
 
 /// # Errors

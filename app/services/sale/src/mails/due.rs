@@ -23,6 +23,7 @@ use people::{PeopleCommand, PeopleRejection};
 
 use super::outbox::TICKETS_MS;
 use super::{holders, order_mail};
+use crate::orders::misdirected::misdirected_tickets;
 use crate::orders::recipient::{is_walk_in, recipient_of};
 use crate::tickets::words::{Words, order_page};
 
@@ -33,11 +34,7 @@ pub struct OrderMails {
     /// Remembers which holders of transferred tickets already have an email in the outbox, so that they get no
     /// duplicate when the corresponding email to the order's buyer is retried.
     told: Mutex<BTreeSet<(MailId, BuyerId)>>,
-    prepare: Option<Preparation>,
 }
-
-/// A repeatable step that runs before an email about an order is written. After an error the email stays due.
-type Preparation = fn(&Context, OrderId) -> BoxFuture<'_, Result<(), Problem>>;
 
 /// Identifies one email about an order. A later email can supersede it while it waits or is being sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -124,13 +121,7 @@ impl OrderMails {
             context,
             shard,
             told: Mutex::default(),
-            prepare: None,
         }
-    }
-
-    pub fn with_preparation(mut self, prepare: Preparation) -> Self {
-        self.prepare = Some(prepare);
-        self
     }
 
     /// The id of the email that has to be sent about an order; `None` if none is due.
@@ -265,6 +256,9 @@ impl OrderMails {
                 .map_err(not_now)?;
             let gone = || NoMessage::Never("the order is gone".to_owned());
             let order = found.ok_or_else(gone)?;
+            if !misdirected_tickets(&state, &order).map_err(not_now)?.is_empty() {
+                return Err(NoMessage::NotNow("the tickets are about to get new codes".to_owned()));
+            }
             message(&state, &order, reason)
         });
         let stopping = || Err(NoMessage::NotNow("the node is stopping".to_owned()));
@@ -297,9 +291,6 @@ impl MailSource for OrderMails {
 
     fn message(&self, id: MailId) -> BoxFuture<'_, Result<Message, NoMessage>> {
         async move {
-            if let Some(prepare) = self.prepare {
-                prepare(&self.context, id.order).await.map_err(not_now)?;
-            }
             // A clerk may have just corrected the address before resending, so a resent email always waits for the
             // replica.
             if id.reason != MailReason::Again {

@@ -14,6 +14,7 @@ pub mod find;
 pub mod frozen_credit;
 pub mod held_tickets;
 pub mod holder_lock;
+pub mod misdirected;
 pub mod origin;
 pub mod overdrawn;
 pub mod own_sale;

@@ -1,5 +1,7 @@
 //! The email address to which an order's mails go: the buyer's, or one that the box office has entered.
 
+use std::collections::BTreeMap;
+
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::people::profile::Profile;
@@ -40,7 +42,14 @@ pub struct MailTo {
     /// order nor its emails.
     #[serde(default)]
     pub is_erased: bool,
+    /// It is `None` in records of releases whose corrections left the codes valid.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub first_valid: Option<FirstValid>,
 }
+
+/// The first revision of each ticket's code that no wrong address has got. A ticket's key is the low 32 bits of its id,
+/// so that the largest order fits into the record.
+pub type FirstValid = BTreeMap<u32, u16>;
 
 /// Reads the box office's data about an order, such as notes and a corrected email address, after the people's store
 /// has caught up, so that it includes changes made through other nodes.
@@ -102,7 +111,7 @@ pub(crate) fn is_recipient_erased(context: &Context, order: &Order) -> Result<bo
     Ok(stored_mail_to(context, &sealed)?.is_erased)
 }
 
-fn sealed_mail_to(context: &Context, buyer: BuyerId, order: OrderId) -> Bytes {
+pub(super) fn sealed_mail_to(context: &Context, buyer: BuyerId, order: OrderId) -> Bytes {
     read_people(&*context.backend, |people, _| {
         let file = people.order_file(buyer, order);
         file.map(|file| file.mail_to.clone()).unwrap_or_default()

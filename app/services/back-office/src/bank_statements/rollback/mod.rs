@@ -16,7 +16,6 @@ mod outflows;
 mod reservations;
 mod traces;
 
-use after_sale::account::corrected_addresses;
 use after_sale::restore::BankRecords;
 use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
@@ -32,7 +31,6 @@ use locale::Language;
 use self::traces::Trace;
 use super::records::Books;
 use super::{debits, notices};
-use crate::office::corrected_address::repeat_lost_move;
 
 /// The comparison for all houses.
 pub struct Comparison(pub Context);
@@ -74,24 +72,6 @@ async fn compare(context: &Context) -> Result<(), Problem> {
             }
         }
         Box::pin(debits::suspend_relisted(books)).await?;
-    }
-    // Last, because a repeated booking issues tickets.
-    Box::pin(repeat_lost_moves(context)).await
-}
-
-/// Moves tickets to the addresses that clerks have corrected, whatever has paid their orders.
-async fn repeat_lost_moves(context: &Context) -> Result<(), Problem> {
-    for address in corrected_addresses::all(context).await? {
-        let order = address.order;
-        // Tickets that cannot move must not keep the repair from ending.
-        if let Err(problem) = repeat_lost_move(context, order).await {
-            tracing::error!(%order, ?problem, "tickets have not moved to their corrected address");
-            let event = context.read(order.home(), |ledger, _| ledger.order(order).map(|it| it.event))?;
-            if let Some(house) = event.and_then(|event| context.house_id_of(event)) {
-                let books = Books::of_house(context, house);
-                report(&books, order, "needs its corrected email address saved again").await?;
-            }
-        }
     }
     Ok(())
 }
