@@ -13,6 +13,7 @@ use sale::orders::recipient::MailTo;
 use serde_json::{Value, json};
 use test_server::{Placement, TestServer, in_both_placements};
 
+use crate::after_sale::mail_to;
 use crate::box_office::{ORDERS, event_of};
 use crate::lists::person;
 
@@ -303,6 +304,7 @@ async fn a_mistyped_address_loses_the_tickets(placement: Placement) {
         to == "ben@example.org" && subject.starts_with("Your 2 tickets"),
         "{to}: {subject}"
     );
+    mail_to(&server, "ben@example.org", "are no longer valid").await;
     let printed = server.get(&format!("/api/v1/orders/{order}/tickets.pdf"), &olga).await;
     assert_eq!(printed.status, 200);
 

@@ -127,6 +127,10 @@ pub fn about_order(context: &Context, words: &Words<'_>, reason: MailReason) -> 
         } else {
             details.push(Block::Text(how_to_show));
         }
+        // The tickets have moved to the owner of a corrected address, who may have a printout with the earlier codes.
+        if words.for_buyer && words.holder != words.order.buyer {
+            details.push(Block::Text(t.address_corrected.to_owned()));
+        }
         if record.details.age_min > 0 && admissions > 0 {
             let age = record.details.age_min.to_string();
             details.push(Block::Text(fill(t.age, &[&age])));

@@ -16,6 +16,7 @@ changed = Die Veranstaltung hat sich geändert. Die neuen Angaben stehen unten.
 seats-changed = Ihre Plätze haben sich geändert: { $seats }.
 changed-more = Ihre Tickets bleiben gültig. Die aktualisierte Fassung finden Sie im Anhang.
 new-tickets = Bitte verwenden Sie die neuen Tickets im Anhang. Die Tickets für die bisherigen Plätze sind ungültig.
+address-corrected = Tickets, die vor der Korrektur Ihrer E-Mail-Adresse gedruckt oder verschickt wurden, sind ungültig.
 others-moved = Tickets, die Sie weitergegeben haben, haben andere Plätze: { $seats }. Wer sie hat, bekommt eine E-Mail.
 instead-of = { $new } (statt { $old })
 later-subject = Bestellung bestätigt: { $event }

@@ -22,6 +22,7 @@ seats-changed = Your seats have changed: { $seats }.
 changed-more = Your tickets stay valid. Updated copies are attached.
 # Follows the sentence about changed seats.
 new-tickets = Please use the new tickets attached. The tickets for your previous seats are no longer valid.
+address-corrected = Tickets that were printed or sent before your email address was corrected are no longer valid.
 # For the original buyer. $seats lists the previous and new seats.
 others-moved = The seats have changed for tickets you transferred: { $seats }. We will email the ticket holders.
 # A changed event detail, with its new and previous values.

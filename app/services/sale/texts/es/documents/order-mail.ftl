@@ -16,6 +16,7 @@ changed = El evento ha cambiado. Los nuevos datos están más abajo.
 seats-changed = Tus asientos han cambiado: { $seats }.
 changed-more = Tus entradas siguen siendo válidas. Te las adjuntamos actualizadas.
 new-tickets = Usa las nuevas entradas adjuntas. Las de tus asientos anteriores ya no son válidas.
+address-corrected = Las entradas impresas o enviadas antes de corregir tu dirección de correo ya no son válidas.
 others-moved = Han cambiado los asientos de entradas que transferiste: { $seats }. Avisaremos a sus titulares por correo.
 instead-of = { $new } (antes: { $old })
 later-subject = Pedido confirmado: { $event }

@@ -16,6 +16,7 @@ changed = L’événement a été modifié. Les nouvelles informations figurent 
 seats-changed = Vos places ont changé : { $seats }.
 changed-more = Vos billets restent valables. Leur version à jour est en pièce jointe.
 new-tickets = Veuillez utiliser les nouveaux billets ci-joints. Ceux de vos anciennes places ne sont plus valables.
+address-corrected = Les billets imprimés ou envoyés avant la correction de votre adresse e-mail ne sont plus valables.
 others-moved = Les places ont changé pour des billets que vous avez transférés : { $seats }. Nous préviendrons leurs titulaires par e-mail.
 instead-of = { $new } (au lieu de { $old })
 later-subject = Commande confirmée : { $event }
