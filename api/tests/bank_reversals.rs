@@ -686,6 +686,58 @@ async fn a_reversal_withdraws_the_credit_of_its_payment_which_is_owed_when_it_is
     );
 }
 
+/// Of three tickets, the first and the last become credit, some of them after an exchange. The other one is refunded.
+#[tokio::test]
+async fn a_reversal_that_has_withdrawn_the_credit_of_an_exchange_is_not_deducted_again() {
+    for exchanges in [vec![vec![0]], vec![vec![0, 2]], vec![vec![0], vec![2]]] {
+        let office = Office::open().await;
+        let (server, olga) = (&office.server, &office.olga);
+        let for_credit = |event: &mut Value| {
+            event["about"]["after_sale"] = json!({"returns": {"kept": 0, "as_credit": true}});
+        };
+        let (first, second) = (event(server, for_credit).await, event(server, for_credit).await);
+        let ann = server.sign_in("ann@example.org").await;
+        let seats = ["A-2-1", "A-2-2", "A-2-3"];
+        let want = json!({"event_id": first, "seat_ids": seats, "email": "ann@example.org"});
+        let reserved = server.post(ORDERS, olga, want).await.expect(201);
+        let order = reserved["order_id"].as_str().expect("an id");
+        let id = catalogue::text::parse_order(order).expect("an id");
+        let reference = server.backend.read_ledger(id.home(), |ledger| {
+            sale::bank_transfer::reference(ledger.order(id).expect("the order")).grouped()
+        });
+        assert_eq!(office.import(&table(&[("150", &reference)])).await, [1, 0, 0, 0]);
+        let tickets_of = async |order: &str| {
+            let path = format!("/api/v1/orders/{order}");
+            server.get(&path, olga).await.expect(200)["ticket_ids"].take()
+        };
+        let mut tickets = tickets_of(order).await;
+        for places in exchanges {
+            let seat = |at: &usize| json!({"ticket_id": tickets[*at], "seat_id": seats[*at]});
+            let request = json!({"event_id": second, "tickets": Vec::from_iter(places.iter().map(seat))});
+            let path = format!("{ORDERS}/{order}/move");
+            let moved = server.post(&path, olga, request).await.expect(200);
+            let new = tickets_of(moved["order_id"].as_str().expect("an id")).await;
+            for (index, at) in places.into_iter().enumerate() {
+                tickets[at] = new[index].clone();
+            }
+        }
+        for ticket in [&tickets[0], &tickets[2]] {
+            let back = json!({"ticket_ids": [ticket], "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
+            server.post("/api/v1/returns", &ann, back).await.expect(202);
+        }
+        office.refund(order).await;
+        office.create_file().await.expect(201);
+        office.import(&table(&[("-20", &reference)])).await;
+        office.decide("reversal", action("reverse")).await;
+        office.dismiss_transfer(order).await;
+
+        let credit = server.get("/api/v1/credit", &ann).await.expect(200);
+        assert_eq!(credit["credit"][0]["balance"]["amount"], 8_000, "{credit}");
+        let (payout, all) = (format!("{ORDERS}/{order}/payout"), json!({"amount": {"amount": 5_000}}));
+        server.post(&payout, olga, all).await.expect(200);
+    }
+}
+
 /// Release 0.5 recorded a debit only in the bank's side of the order. After a clerk has dismissed its entry, nothing
 /// else shows it.
 #[tokio::test]

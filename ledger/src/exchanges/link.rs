@@ -109,6 +109,8 @@ pub struct CarriedMoney {
     pub held: Money,
     /// The part of the money moved by an exchange that the buyer has since received as store credit.
     pub credited: Money,
+    /// The store credit that was withdrawn because the bank has reversed the transfer. From cluster version 8 on.
+    pub withdrawn: Money,
     /// Whether the buyer has received a refund without giving up tickets. For example, this is `true` if the order's
     /// tickets cost €100 and are all still valid, and €20 were refunded.
     pub has_advance: bool,

@@ -46,6 +46,7 @@ impl Ledger {
             owed: own.owed + sum(|it| it.owed),
             held: own.held + sum(|it| it.held),
             credited: self.credited_money(order) + sum(|it| it.credited),
+            withdrawn: self.credit_withdrawn_for_reversals(order) + sum(|it| it.withdrawn),
             has_advance: self.has_advance(order, further),
         }
     }
@@ -65,7 +66,7 @@ impl Ledger {
         // Losses that were reported below that version are in no link, so they are searched here.
         let is_left = self.carried_by(order, link) > link.loss.disputed();
         known.followed_by(link.loss) != known
-            || is_left && self.uncovered_disputes(order).is_positive()
+            || is_left && self.disputes_to_deduct(order).is_positive()
             || self.has_refunded_exchange(order)
     }
 
@@ -112,9 +113,12 @@ impl Ledger {
                 left -= taken;
                 taken
             };
+            // Withdrawn credit matters only to disputes. Replicas of earlier releases do not read the amount.
+            let counts = !less_disputes && self.version >= version::PAYOUTS_CANCELLED;
             Share {
                 owed: take(known.owed),
                 held: take(known.held),
+                withdrawn: take(if counts { known.withdrawn } else { Money::ZERO }),
                 credited: take(known.credited),
                 rest: left,
             }
@@ -145,9 +149,9 @@ impl Ledger {
     /// Divides an order's disputed amount between that order and the new orders for which its tickets were exchanged.
     /// Returns the loss of each new order, oldest first.
     ///
-    /// An amount that is already deducted from an order stays with that order. The rest is taken in the sequence of
-    /// [`Self::cover_disputes`]. Example: of a payment of 100, an exchange has moved 50 to a new order. Of a chargeback
-    /// of 80, the old order bears 50 and the new order 30.
+    /// An amount that is already deducted from an order, or for which its credit was withdrawn, stays with that order.
+    /// The rest is taken in the sequence of [`Self::cover_disputes`]. Example: of a payment of 100, an exchange has
+    /// moved 50 to a new order. Of a chargeback of 80, the old order bears 50 and the new order 30.
     fn divide_disputes(&self, order: &Order, carried: &[CarriedMoney]) -> Vec<CarriedLoss> {
         use AttemptState::{Captured, Kept, RefundAccepted, Refunding};
         let shares = self.shares(order, carried, false).into_iter();
@@ -158,6 +162,7 @@ impl Ledger {
         let bounces = bounces.filter(|it| it.status == DisputeStatus::Bounced);
         let mut failed: Money = bounces.map(|it| it.amount).sum();
         let sum = |states| self.sum_of_parts(order, states);
+        let withdrawn = self.credit_withdrawn_for_reversals(order);
         let own_left = OwnMoney {
             owed: self.open_claims(order),
             held: sum(&[Captured]),
@@ -175,7 +180,7 @@ impl Ledger {
             held: undisputed.held - own_left.held,
             other: Money::ZERO,
         };
-        let disputed = self.disputed_amount(order.id);
+        let disputed = self.disputed_amount(order.id).saturating_sub(withdrawn);
         let (own_kept, kept) = Share::divide(disputed, own_covering, &covering);
         let uncovered = disputed - own_kept.total() - kept.iter().sum::<Money>();
         let (_, added) = Share::divide(uncovered, own_left, &left);

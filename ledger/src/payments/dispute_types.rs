@@ -7,6 +7,9 @@ use crate::exchanges::CarriedMoney;
 use crate::ids::*;
 use crate::text::Text;
 
+/// The [`Dispute::reason`] of a bank transfer that the bank has taken back. The new orders of exchanges get it too.
+pub const TRANSFER_REVERSED: &str = "transfer_reversed";
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum DisputeStatus {
     /// The bank has taken the money. The dispute is open or lost.

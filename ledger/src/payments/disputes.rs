@@ -10,14 +10,14 @@
 //! listings. A dispute can also be deducted from money that an exchange has moved to a new order (`carried_losses.rs`).
 
 use super::attempt::{Attempt, AttemptKey, AttemptState};
-use super::dispute_types::{Dispute, DisputeStatus, RecordDispute};
+use super::dispute_types::{Dispute, DisputeStatus, RecordDispute, TRANSFER_REVERSED};
 use super::kind::PaymentKind;
 use super::share::OwnMoney;
 use super::till::OfficeWay;
 use crate::Money;
 use crate::exchanges::CarriedMoney;
 use crate::ids::*;
-use crate::journal::{Account, PostingKind, Totals, unsigned};
+use crate::journal::{Account, PostingKind};
 use crate::limits::{DISPUTES_PER_ORDER_MAX, PROVIDER_REFERENCE_BYTES_MAX, REFUND_REASON_BYTES_MAX};
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
@@ -322,29 +322,37 @@ impl Ledger {
         price.saturating_sub(refunded)
     }
 
-    /// The store credit that was withdrawn because the order's present reversals had left no money for it. The buyer
-    /// has borne that much of them, so it is not deducted again from a payout that is cancelled later.
+    /// The store credit that clerks have withdrawn since an order bears the reversal of a transfer. The buyer has borne
+    /// that much of the reversal, so it is not deducted again, for example from a payout that is cancelled later.
     ///
     /// Example: of a transfer of 100, 50 became credit and 50 were paid out. A reversal of 20 withdraws 20 of the
     /// credit. If the payout is cancelled, all 50 are owed.
-    fn credit_withdrawn_for_reversals(&self, order: &Order) -> Money {
-        let till = self.payments.get(order.payment_key()).and_then(Attempt::till);
-        if self.version < version::PAYOUTS_CANCELLED || till.is_none_or(|it| it.way != OfficeWay::Transfer) {
+    pub(super) fn credit_withdrawn_for_reversals(&self, order: &Order) -> Money {
+        let mut disputes = self.disputes_of(order.id).iter();
+        if self.version < version::PAYOUTS_CANCELLED || !disputes.any(|it| it.reason.as_str() == TRANSFER_REVERSED) {
             return Money::ZERO;
         }
-        // The order's state does not tell withdrawn credit from fees.
-        let (mut totals, mut withdrawn) = (Totals::default(), Money::ZERO);
+        // Only the postings tell withdrawn credit from fees, also if an earlier release has withdrawn it.
+        let (mut charged_back, mut withdrawn) = (0, Money::ZERO);
         for posting in self.postings(order).iter() {
-            if posting.kind == PostingKind::CreditGranted && posting.is_reversal {
-                let unpaid = unsigned(totals.net(PostingKind::CreditGranted) - totals.income());
-                withdrawn += posting.amount.min(unpaid);
+            match posting.kind {
+                PostingKind::Chargeback => charged_back += posting.signed(),
+                PostingKind::CreditGranted if posting.is_reversal && posting.request != 0 => {
+                    withdrawn += posting.amount;
+                }
+                _ => {}
             }
-            totals.add(posting);
-            if totals.net(PostingKind::Chargeback) == 0 {
+            if charged_back == 0 {
                 withdrawn = Money::ZERO;
             }
         }
         withdrawn
+    }
+
+    /// The part of an order's disputes that neither money nor withdrawn credit has covered.
+    pub(super) fn disputes_to_deduct(&self, order: &Order) -> Money {
+        let withdrawn = self.credit_withdrawn_for_reversals(order);
+        self.uncovered_disputes(order).saturating_sub(withdrawn)
     }
 
     /// Deducts an order's disputes from its money, as far as they are not deducted yet. The amount comes first from
@@ -359,8 +367,7 @@ impl Ledger {
             return;
         };
         let is_bounced = self.has_dispute(id, DisputeStatus::Bounced);
-        let withdrawn = self.credit_withdrawn_for_reversals(order);
-        let mut left = self.uncovered_disputes(order).saturating_sub(withdrawn);
+        let mut left = self.disputes_to_deduct(order);
         let bank = if is_bounced {
             Account::Sales
         } else {

@@ -64,7 +64,7 @@ mod unclaimed;
 pub use attempt::{Attempt, AttemptKey, AttemptState};
 pub use call::{ActionUrl, BuyerAction, PaymentDue, PaymentResult, PaymentStep};
 pub use debts::Debt;
-pub use dispute_types::{Dispute, DisputeStatus, RecordDispute};
+pub use dispute_types::{Dispute, DisputeStatus, RecordDispute, TRANSFER_REVERSED};
 pub(crate) use fees::Fee;
 pub(crate) use instruments::Instruments;
 pub use instruments::Paid;

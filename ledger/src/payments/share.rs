@@ -21,8 +21,8 @@ impl OwnMoney {
     }
 }
 
-/// The money that a ticket exchange has moved from the old order to the new order. It is split into four amounts: owed
-/// to the buyer, paying for valid tickets, turned into store credit, and the rest.
+/// The money that a ticket exchange has moved from the old order to the new order. It is split into five amounts: owed
+/// to the buyer, paying for valid tickets, turned into store credit, withdrawn again, and the rest.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Share {
     /// The money that is due to the buyer and has not been refunded.
@@ -31,6 +31,8 @@ pub(crate) struct Share {
     pub(crate) held: Money,
     /// The part of the money moved by an exchange that the buyer has since received as store credit.
     pub(crate) credited: Money,
+    /// The store credit that was withdrawn for reversals, and so has covered them already.
+    pub(crate) withdrawn: Money,
     /// The part of the new order's money that the organizer has kept as a fee, or that was already paid out to the
     /// buyer.
     pub(crate) rest: Money,
@@ -38,19 +40,23 @@ pub(crate) struct Share {
 
 impl Share {
     /// Splits the money that an exchange has moved to a new order into the part that a dispute of `amount` takes, and
-    /// the remainder. The dispute first takes money that is owed to the buyer, and then money that pays for tickets.
-    /// Example: 10 are owed and 50 pay for tickets. A dispute of 30 takes the 10 and 20 of the 50, so 30 remain.
+    /// the remainder. The dispute takes all withdrawn credit, then money that is owed to the buyer, and then money that
+    /// pays for tickets. Example: 10 are owed and 50 pay for tickets. A dispute of 30 takes the 10 and 20 of the 50, so
+    /// 30 remain.
     pub(crate) fn split(self, amount: Money) -> (Self, Self) {
+        let amount = amount.saturating_sub(self.withdrawn);
         let owed = self.owed.min(amount);
         let held = self.held.min(amount - owed);
         let covered = Self {
             owed,
             held,
+            withdrawn: self.withdrawn,
             ..Self::default()
         };
         let left = Self {
             owed: self.owed - owed,
             held: self.held - held,
+            withdrawn: Money::ZERO,
             ..self
         };
         (covered, left)
@@ -59,7 +65,7 @@ impl Share {
     /// Divides a loss of `amount`, such as a chargeback, between an order's `own` money and the `shares` that exchanges
     /// have moved to new orders. Returns the amounts taken from `own`, and the total taken from each share.
     ///
-    /// The loss is taken in four steps, and in each step from `own` before the shares:
+    /// Beyond the shares' withdrawn credit, the loss is taken in four steps, and in each from `own` before the shares:
     ///
     /// 1. money that is owed to the buyer;
     /// 2. money that pays for tickets;
@@ -82,6 +88,7 @@ impl Share {
             }
             taken
         };
+        step(Money::ZERO, |share| share.withdrawn);
         let owed = step(own.owed, |share| share.owed);
         let held = step(own.held, |share| share.held);
         let other = step(own.other, |share| share.credited);

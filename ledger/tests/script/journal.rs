@@ -2,7 +2,7 @@
 
 use ledger::Money;
 use ledger::journal::{Account, Posting};
-use ledger::payments::{DisputeStatus, SuspensionCause};
+use ledger::payments::{DisputeStatus, SuspensionCause, TRANSFER_REVERSED};
 
 use super::*;
 
@@ -62,7 +62,10 @@ impl Story {
                     _ => DisputeStatus::ChargedBack,
                 },
                 amount: Money(number(2)),
-                reason: "fraudulent".into(),
+                reason: match rest[1] {
+                    "reversed" => TRANSFER_REVERSED.into(),
+                    _ => "fraudulent".into(),
+                },
                 earlier_reports: match rest.get(3) {
                     Some(_) => number(4) as u32,
                     None => {

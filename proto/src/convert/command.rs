@@ -48,7 +48,7 @@ messages! {
     Claim = RefundClaim { purpose, places, fee }
     RefundError = RefundError { reason, is_final }
     RefundCall = RefundCall { id, attempt, failures, paid }
-    CarriedMoney = CarriedMoney { order, owed, held, credited, has_advance }
+    CarriedMoney = CarriedMoney { order, owed, held, credited, withdrawn, has_advance }
     CarriedLoss = CarriedLoss { charged_back, failed, refunded, voids_tickets, cancelled }
     CarryLoss = CarryLoss { order, earlier, loss, reason, carried }
 }

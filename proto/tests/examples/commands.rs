@@ -23,6 +23,7 @@ const CARRIED: CarriedMoney = CarriedMoney {
     owed: Money(1),
     held: Money(2),
     credited: Money(3),
+    withdrawn: Money::ZERO,
     has_advance: true,
 };
 pub const EVENT: EventId = EventId(0x1112_1314_1516_4718_9910_2122_2324_2526);
@@ -595,6 +596,7 @@ verify_at_turn: false,
         ("record_dispute_after_exchange", Command::RecordDispute(Box::new(RecordDispute { order: ORDER, attempt: 2, opened_s: None, id: "dp_1".into(), status: DisputeStatus::Won, amount: Money(12), reason: String::new(), earlier_reports: 1, carried: vec![CARRIED], transfer_clerk: None }))),
         ("record_returned_after_exchange", Command::RecordReturned { order: ORDER, attempt: 2, opened_s: None, total: Money(13), failures: 0, carried: vec![CARRIED], report: 0 }),
         ("carry_loss", Command::CarryLoss(Box::new(CarryLoss { order: ORDER, earlier: Default::default(), loss: super::exchanges::LOSS, reason: "general".into(), carried: vec![CARRIED] }))),
+        ("carry_loss_withdrawn", Command::CarryLoss(Box::new(CarryLoss { order: ORDER, earlier: Default::default(), loss: super::exchanges::LOSS, reason: "general".into(), carried: vec![CarriedMoney { withdrawn: Money(4), ..CARRIED }] }))),
         ("carry_cancelled_refund", Command::CarryLoss(Box::new(CarryLoss { order: ORDER, earlier: super::exchanges::LOSS, loss: ledger::exchanges::CarriedLoss { cancelled: Money(5), ..super::exchanges::LOSS }, reason: "general".into(), carried: vec![CARRIED] }))),
         ("seal_event", Command::SealEvent { event: EVENT, seal: 15, ignores_mail: true }),
         ("unseal_event", Command::UnsealEvent { event: EVENT, seal: 16 }),

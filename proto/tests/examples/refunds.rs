@@ -62,6 +62,7 @@ pub fn commands() -> [(&'static str, Command); 2] {
             owed: Money(21),
             held: Money(22),
             credited: Money(23),
+            withdrawn: Money::ZERO,
             has_advance: true,
         }],
     };

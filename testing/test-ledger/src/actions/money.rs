@@ -190,6 +190,7 @@ pub(super) fn carried(world: &World, order: &Order) -> Vec<CarriedMoney> {
             owed: Money(owed),
             held: Money(held),
             credited: Money(credited),
+            withdrawn: Money(credited / 2),
             has_advance,
         }
     };

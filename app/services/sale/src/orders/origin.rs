@@ -80,6 +80,7 @@ pub async fn carried_money(context: &Context, id: OrderId, loss: Loss) -> Result
             owed: Money::ZERO,
             held: Money::ZERO,
             credited,
+            withdrawn: Money::ZERO,
             has_advance: false,
         });
     }

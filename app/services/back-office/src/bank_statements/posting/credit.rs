@@ -12,6 +12,7 @@ use ledger::orders::Order;
 use ledger::{BuyerId, Command, EventId, Ledger, Money, OrderId, Rejection};
 use sale::checkout::credit::gather_granted;
 use sale::orders::frozen_credit::frozen;
+use sale::payment_notices::carry_losses;
 
 use super::{locate, propose, recorded_refund, unfinished};
 
@@ -25,6 +26,7 @@ struct Granted {
     cover: i128,
     /// What this reversal has withdrawn.
     withdrawn: Money,
+    is_disputed: bool,
 }
 
 impl Granted {
@@ -40,6 +42,7 @@ impl Granted {
             amount,
             cover: Totals::of(ledger.postings(order).iter()).income() + spent.signed(),
             withdrawn: unsigned(-posted.net(PostingKind::CreditGranted)),
+            is_disputed: ledger.is_disputed(order.id),
         }
     }
 }
@@ -81,7 +84,9 @@ fn refund(order: OrderId, clerk: BuyerId, request: u64, scope: RefundScope, froz
 
 /// Withdraws the credit that has no money any more, as far as the buyer has not spent it. Repeating it changes nothing.
 pub(super) async fn withdraw(live: &Context, first: OrderId, entry: u128, clerk: BuyerId) -> Result<(), Problem> {
-    let all = granted_from(live, first, entry).await?;
+    let mut all = granted_from(live, first, entry).await?;
+    // The ledger counts a withdrawal against the reversal only in an order that bears a part of it.
+    all.sort_by_key(|it| !it.is_disputed);
     // A chargeback takes the money of valid tickets first, so any income that is left with unpaid credit belongs to no
     // ticket.
     let cover = unsigned(all.iter().map(|it| it.cover).sum());
@@ -122,8 +127,8 @@ pub(super) async fn withdraw(live: &Context, first: OrderId, entry: u128, clerk:
     if unpaid.is_positive() {
         tracing::warn!(order = %first, amount = unpaid.0, "the buyer has used credit whose transfer was reversed");
     }
-    // The withdrawn credit covers a part of the loss, for which spent credit may have been claimed.
-    sale::payment_notices::claim_spent_credit(&locate(live, first).await?, first).await
+    // The withdrawn credit covers a part of the loss, which another order or spent credit may have borne so far.
+    Box::pin(carry_losses(&locate(live, first).await?, first)).await
 }
 
 /// After the money of a reversal has arrived again, records the credit that it has withdrawn as a debt. Repeating it

@@ -10,15 +10,13 @@ use catalogue::text;
 use ledger::command::{OfficeRefund, PayOut, RecordDispute, RecordSuspension, RefundScope};
 use ledger::journal::{OrderMoney, PostingKind, Totals, unsigned};
 use ledger::office::OfficeWay;
-use ledger::payments::{AttemptKey, DisputeStatus, SuspensionCause};
+use ledger::payments::{AttemptKey, DisputeStatus, SuspensionCause, TRANSFER_REVERSED};
 use ledger::{BuyerId, Command, Ledger, Money, OrderId, Rejection, Timestamp};
 use sale::orders::origin::{Loss, carried_money};
 use sale::outflows::{Outflow, exempt};
 use sale::payment_notices::carry_losses;
 
 use super::records::{Entry, Record};
-
-const REVERSAL: &str = "transfer_reversed";
 
 /// The money of a paid order.
 pub struct Paid {
@@ -83,7 +81,7 @@ pub async fn paid(live: &Context, id: OrderId) -> Result<Option<Paid>, Problem> 
 /// Entry and amount of the reversals that an order still bears.
 pub fn charged_back(ledger: &Ledger, order: OrderId) -> Vec<(u128, Money)> {
     let disputes = ledger.disputes_of(order).iter();
-    let open = disputes.filter(|it| it.status == DisputeStatus::ChargedBack && it.reason.as_str() == REVERSAL);
+    let open = disputes.filter(|it| it.status == DisputeStatus::ChargedBack && it.reason.as_str() == TRANSFER_REVERSED);
     open.filter_map(|it| Some((text::parse_id(it.id.as_str())?, it.amount)))
         .collect()
 }
@@ -221,7 +219,7 @@ async fn record_dispute(
             id: id.clone(),
             status,
             amount,
-            reason: REVERSAL.to_owned(),
+            reason: TRANSFER_REVERSED.to_owned(),
             earlier_reports,
             carried: Box::pin(carried_money(&context, order, Loss::Dispute)).await?,
             transfer_clerk,
