@@ -150,6 +150,28 @@ async fn exchanged_credit_covers_a_chargeback_of_refunded_money_until_it_is_won(
 }
 
 #[tokio::test]
+async fn a_chargeback_freezes_the_credit_of_the_old_order_if_the_new_one_is_paid_out() {
+    let mut dates = Dates::new(TestServer::start().await).await;
+    let (server, ann) = (&dates.server, &dates.ann);
+    let date = event(server, for_credit).await;
+    let (path, tickets) = server.buy(&date, ann, ["A-1-2", "A-1-3"]).await;
+    dates.order = path.rsplit('/').next().expect("an id").to_owned();
+    let same_price = json!({"event_id": dates.first, "tickets": [{"ticket_id": tickets[0], "seat_id": "A-2-1"}]});
+    let new = dates.exchange(&same_price).await;
+    let back = json!({"ticket_ids": [tickets[1]], "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
+    server.post("/api/v1/returns", ann, back).await.expect(202);
+    dates.refund(&new).await;
+    let payout = json!({"amount": {"amount": 5_000}, "method": "cash"});
+    dates.post(&new, "payout", &payout).await.expect(200);
+
+    for (kind, left) in [("charged_back", 3_000), ("dispute_won", 5_000)] {
+        dates.dispute(kind, 2_000).await;
+        let credit = server.get("/api/v1/credit", ann).await.expect(200);
+        assert_eq!(credit["credit"][0]["balance"]["amount"], left, "{kind}");
+    }
+}
+
+#[tokio::test]
 async fn a_failed_debit_voids_the_new_tickets_and_withdraws_their_credit() {
     let dates = Dates::new(TestServer::start().await).await;
     let (server, ann) = (&dates.server, &dates.ann);

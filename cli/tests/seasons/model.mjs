@@ -457,8 +457,8 @@ export class Model {
     order.paid -= order.failed;
     // What is left after a win stays where it is covered.
     const [, carried] = before > 0
-      ? divide(amount, [sum(order.cover.debts, (debt) => debt.amount), order.cover.tickets, 0, 0], this.#sharesOf(order, (link) => link.disputed))
-      : divide(amount, [...undisputedOf(order), isBounce ? order.own.kept : 0, 0], this.#sharesOf(order));
+      ? divide(amount, [sum(order.cover.debts, (debt) => debt.amount), order.cover.tickets, order.own.kept, 0], this.#sharesOf(order, (link) => link.disputed))
+      : divide(amount, [...undisputedOf(order), order.own.kept, 0], this.#sharesOf(order));
     const change = amount - sum(carried) - sum(undisputedOf(order)) + ownOwedOf(order) + order.own.left;
     if (change > 0) this.#cover(order, change);
     else this.#uncover(order, -change);

@@ -163,16 +163,17 @@ impl Ledger {
         let mut failed: Money = bounces.map(|it| it.amount).sum();
         let sum = |states| self.sum_of_parts(order, states);
         let withdrawn = self.credit_withdrawn_for_reversals(order);
+        // Only an order that bears the loss freezes its credit.
+        let kept = if failed.is_positive() || self.version >= version::REFUND_FACTS {
+            sum(&[Kept]).saturating_sub(withdrawn)
+        } else {
+            Money::ZERO
+        };
         let own_left = OwnMoney {
             owed: self.open_claims(order),
             held: sum(&[Captured]),
             // A dispute is set against a refund in progress only if that refund fails.
-            other: sum(&[Refunding, RefundAccepted]) + sum(&AttemptState::UNPAID) - self.open_claims(order)
-                + if failed.is_positive() {
-                    sum(&[Kept])
-                } else {
-                    Money::ZERO
-                },
+            other: sum(&[Refunding, RefundAccepted]) + sum(&AttemptState::UNPAID) - self.open_claims(order) + kept,
         };
         let undisputed = self.undisputed_money(order);
         let own_covering = OwnMoney {
