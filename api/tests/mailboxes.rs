@@ -87,6 +87,34 @@ async fn transfers_fill_no_mailbox_beyond_the_limit_but_can_stay_within_it() {
     }
 }
 
+/// The mailbox's home has section A, so the sections cover tickets there and in other shards.
+#[tokio::test]
+async fn a_received_ticket_moves_within_a_full_mailbox_and_makes_no_room() {
+    for section in ["A", "B-left", "C"] {
+        let server = TestServer::start().await;
+        let event = event_with_limit(&server).await;
+        let [first, second, ben] = accounts(&server, ["ann+1", "ann+2", "ben"]).await;
+        let buy = async |buyer: &str, section: &str, count| {
+            let order = server.reserve(&event, buyer, best_in(section, count)).await;
+            server.pay(&order, buyer).await.tickets()
+        };
+        let (bought, of_ben) = (buy(&first, "A", 3).await, buy(&ben, section, 2).await);
+        let transfer = async |ticket: &str, from: &str, name: &str, to: &str| {
+            while server.backend.deliver() {}
+            let offer = json!({"ticket_ids": [ticket], "email": format!("{name}@example.org")});
+            server.post("/api/v1/ticket-offers", from, offer).await.expect(204);
+            let accepted = json!({"tickets": [{"ticket_id": ticket}]});
+            server.post("/api/v1/ticket-offers/accept", to, accepted).await
+        };
+        transfer(&of_ben[0], &ben, "ann+1", &first).await.expect(204);
+        transfer(&of_ben[0], &first, "ann+2", &second).await.expect(204);
+        transfer(&bought[0], &first, "ann+2", &second).await.expect(204);
+        transfer(&bought[0], &second, "ann+1", &first).await.expect(204);
+        assert_eq!(left(transfer(&of_ben[1], &ben, "ann+1", &first).await), 0);
+        assert_eq!(left(server.try_reserve(&event, &second, best(1)).await), 0);
+    }
+}
+
 #[tokio::test]
 async fn an_event_from_before_the_upgrade_counts_accounts() {
     let server = Placement::OneShard.server_at(catalogue::version::PREVIOUS).await;

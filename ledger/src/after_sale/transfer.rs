@@ -215,16 +215,24 @@ impl Ledger {
         for event in new().map(|ticket| ticket.event) {
             let state = self.events.get(&event).ok_or(Rejection::EventUnknown)?;
             let (counter, mailbox) = (Counter::person(buyer), self.other_accounts(event, buyer));
-            // A ticket from another account of the mailbox is counted at both.
-            let is_own = |it: &&HeldTicket| it.event == event && mailbox.contains(&it.buyer);
+            // A ticket that another account of the mailbox has bought or holds adds nothing, but is counted at both.
+            let is_own = |it: &HeldTicket| mailbox.iter().any(|id| *id == it.buyer || Some(*id) == it.holder);
+            let of_event = || new().filter(move |it| it.event == event);
+            let own = of_event().filter(|it| is_own(it)).count() as u32;
+            let added = of_event().count() as u32 - own;
+            if added == 0 {
+                continue;
+            }
+            // An extra is counted at neither, and only its own shard can tell it from an admission ticket.
+            let mut areas = state.plan.sections.iter().flat_map(|section| &section.area);
+            let counted_twice = if areas.any(|area| area.is_extra()) { 0 } else { own };
             let others = self.count_of_other_accounts(event, counter);
-            let others = others.saturating_sub(new().filter(is_own).count() as u32);
+            let others = others.saturating_sub(counted_twice);
             let (has, max) = (
                 self.count(event, counter).saturating_add(others),
                 u32::from(state.plan.rules.buyer_seats_max),
             );
             if has > max {
-                let added = new().filter(|ticket| ticket.event == event).count() as u32;
                 let left = (max + added).saturating_sub(has) as u16;
                 return Err(Rejection::BuyerSeatsMax { left });
             }
@@ -235,25 +243,27 @@ impl Ledger {
     /// Checks that `buyer` stays within the purchase limit after receiving `ticket`. `others` are the tickets that the
     /// buyer receives earlier in the same command.
     fn check_recipient_limit(&self, ticket: &Ticket, buyer: BuyerId, others: &[Ticket]) -> Result<(), Rejection> {
-        if self.is_extra(ticket.section) {
+        let event = ticket.section.event;
+        let mailbox = self.other_accounts(event, buyer);
+        // A ticket that moves between the accounts of one mailbox gives it no further ticket.
+        let is_added = |it: &Ticket| !self.is_extra(it.section) && !mailbox.contains(&it.buyer);
+        if !is_added(ticket) {
             return Ok(());
         }
-        let event = ticket.section.event;
         let max = self.events.get(&event);
         let max = max.map_or(0, |event| event.plan.rules.buyer_seats_max);
         let received = self.other_tickets_of(event, buyer);
-        let mailbox = self.other_accounts(event, buyer);
         let of_mailbox = self.count_of_other_accounts(event, Counter::person(buyer));
         let of_mailbox = u16::try_from(of_mailbox).unwrap_or(u16::MAX);
         let bought = self.buyer(event, buyer).seats.saturating_add(of_mailbox);
-        // A ticket that returns to the buyer of its order, or stays with their mailbox, is among the bought ones.
+        // A ticket that returns to the buyer of its order, or to their mailbox, is among the bought ones.
         let is_back = |ticket: &Ticket| {
             let bought_by = self.tickets().bought_by(ticket.id);
             bought_by.is_some_and(|it| it == buyer || mailbox.contains(&it))
         };
         let has = bought.saturating_sub(is_back(ticket).into());
         let tour = |it: &Ticket| Some(self.events.get(&it.section.event)?.plan.tour_id());
-        let counts = |it: &&Ticket| tour(it) == tour(ticket) && !self.is_extra(it.section);
+        let counts = |it: &&Ticket| tour(it) == tour(ticket) && is_added(it);
         let others = others.iter().filter(counts);
         let left = max.saturating_sub(has).saturating_sub(received);
         if others.filter(|other| !is_back(other)).count() < usize::from(left) {
