@@ -1,7 +1,7 @@
 //! The replicated state machines: one ledger per shard, and the system group's catalogue and people's store.
 //!
 //! They decode an entry's commands, apply them and encode the outcomes. The rules are in the crates `ledger`
-//! and `cluster`: nothing here depends on what a command does.
+//! and `cluster`: this module only passes each command to the state that it concerns.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -321,6 +321,9 @@ impl Machine for SystemMachine {
             SystemCommand::People(command) => {
                 let version = self.catalogue.read(|catalogue, _, _| catalogue.version());
                 let outcome = self.people.write().machine.apply(at, version, command);
+                if matches!(command, PeopleCommand::ResetClock) {
+                    self.catalogue.write().machine.rewind_histories(at);
+                }
                 if by.is_some() && outcome.is_ok() {
                     let mut state = self.catalogue.write();
                     let noted = CatalogueCommand::AddAuditEntry;
@@ -523,4 +526,65 @@ fn check_restored(version: u16, supports: u16) -> Result<(), RestoreError> {
             "the cluster is at version {version}, but this release supports only {supports}; run a newer release"
         ),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use catalogue::{EventDetails, EventRecord, ReturnDeadline};
+    use ledger::{EventId, Money, examples};
+    use raft_node::Stamp;
+
+    use super::*;
+
+    /// The event has allowed returns until 2 s, and again until the wrong time of 9 s. The clock is reset to 5 s.
+    #[test]
+    fn a_deadline_that_was_replaced_under_a_wrong_clock_applies_to_no_order_after_the_reset() {
+        let replaced_at = |ms| ReturnDeadline {
+            until: Timestamp(ms),
+            allows_returns: true,
+            end: None,
+        };
+        let section = examples::section(ShardId(1), examples::seated(1, 2), Money(100));
+        let record = EventRecord {
+            plan: examples::event(EventId(1), vec![section]),
+            name: "Show".to_owned(),
+            venue: "Hall".to_owned(),
+            section_names: vec!["A".to_owned()],
+            organizer: 1,
+            created_at: Timestamp(0),
+            details: EventDetails {
+                earlier_deadlines: vec![replaced_at(2_000), replaced_at(9_000)],
+                ..EventDetails::default()
+            },
+            request_hash: None,
+        };
+        for (to, until) in [(version::HISTORIES_REWOUND - 1, 9_000), (version::NEWEST, 5_000)] {
+            let mut system = SystemMachine::default();
+            for command in [
+                CatalogueCommand::FixShards { shards: 1 },
+                CatalogueCommand::RaiseVersion { to },
+                CatalogueCommand::CreateEvent(Box::new(record.clone())),
+            ] {
+                let outcome = system.catalogue.write().machine.apply(&command);
+                outcome.expect("a new cluster");
+            }
+            let commands = [reset_clock_command(SYSTEM_GROUP)];
+            let reset = Entry {
+                index: 1,
+                term: 1,
+                stamp: Stamp {
+                    at_ms: 5_000,
+                    draw: [0; 32],
+                },
+                commands: &commands,
+                awaited: false,
+            };
+            system.apply(reset).expect("a known command");
+            let event = system.catalogue.read(|it, _, _| it.event(EventId(1)).cloned());
+            let details = event.expect("it was created").details.clone();
+            assert_eq!(details.earlier_deadlines, [replaced_at(2_000), replaced_at(until)]);
+            let can_return = |ms| details.is_in_return_period(&[Timestamp(ms)], Timestamp(7_000));
+            assert_eq!([4_000, 6_000].map(can_return), [true, until > 6_000]);
+        }
+    }
 }

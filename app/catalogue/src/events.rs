@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use ledger::events::{EventPlan, EventRules, Layout, Sale, SectionPlan};
 use ledger::limits::{SEATS_PER_CLUSTER_MAX, SEATS_PER_EVENT_MAX, SEATS_PER_ORGANIZER_MAX, SECTIONS_PER_EVENT_MAX};
-use ledger::{EventId, ShardId};
+use ledger::{EventId, ShardId, Timestamp};
 use people::shares::Usage;
 
 use super::Catalogue;
@@ -265,6 +265,26 @@ impl Catalogue {
         follow_details(record);
         record.plan.version = version;
         Ok(CatalogueAcceptance::EventSaved { version })
+    }
+
+    /// Follows a reset of the clock: what an event has replaced at a later time counts as replaced at `to`, because it
+    /// would otherwise apply to new orders. The events keep their versions, because their plans do not change.
+    pub fn rewind_histories(&mut self, to: Timestamp) {
+        if self.version() < version::HISTORIES_REWOUND {
+            return;
+        }
+        self.revision.0 += 1;
+        for record in self.events.values_mut() {
+            let deadlines = record.details.earlier_deadlines.iter().map(|it| it.until);
+            let facts = record.details.earlier_facts.iter().map(|it| it.until);
+            if deadlines.chain(facts).any(|until| until > to) {
+                let details = &mut Arc::make_mut(record).details;
+                let deadlines = details.earlier_deadlines.iter_mut().map(|it| &mut it.until);
+                for until in deadlines.chain(details.earlier_facts.iter_mut().map(|it| &mut it.until)) {
+                    *until = to.min(*until);
+                }
+            }
+        }
     }
 
     fn event_mut(&mut self, event: EventId) -> Result<&mut EventRecord, CatalogueRejection> {

@@ -203,6 +203,8 @@ pub const ROOM_MESSAGES: u16 = 8;
 pub const RESALE_WATCH: u16 = 8;
 /// The version from which on the settlement of an event can be emailed every morning.
 pub const SETTLEMENT_MAILS: u16 = 8;
+/// The version from which on a reset of the clock also applies to the histories of events.
+pub const HISTORIES_REWOUND: u16 = 8;
 /// The oldest cluster version at which this release serves: the newest one of the previous release.
 pub const PREVIOUS: u16 = ledger::version::PREVIOUS;
 /// The newest cluster version that this release supports.
