@@ -5,6 +5,7 @@
 
 use axum::body::Body;
 use bytes::Bytes;
+use catalogue::backend::read_catalogue;
 use catalogue::version::{DOCUMENTS_FIXED, NEWEST};
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
@@ -446,6 +447,25 @@ async fn receipts_from_before_an_upgrade_keep_the_logo_and_the_shops_name() {
     theatre.server = renamed.await;
     theatre.issued = vec![(receipt, issued), (later, without_logo)];
     theatre.assert_unchanged("the upgrade").await;
+}
+
+#[tokio::test]
+async fn a_new_name_of_the_house_reaches_only_further_receipts() {
+    let server = TestServer::with_config(|config| config.shop.name = "Kiosk".to_owned()).await;
+    let mut theatre = Theatre::new(server, json!({"rates": []})).await;
+    let event = catalogue::text::parse_event(&theatre.event).expect("an id");
+    for (name, seller) in [("", "Kiosk"), ("New Stage", "New Stage")] {
+        let receipt = theatre.sell(BEN).await;
+        theatre.server.backend.advance(2_000);
+        let issued = theatre.file(&receipt).await;
+        theatre.issued.push((receipt, issued));
+        theatre.apply(&Change::House(json!({"face": {"name": name}}))).await;
+        theatre.assert_unchanged(seller).await;
+        let record = read_catalogue(&*theatre.server.backend, |it| it.event(event).cloned());
+        let record = record.expect("the event");
+        let further = sale::receipts::facts::of_invoice(&record, record.plan.rules.invoice_facts);
+        assert_eq!(further.expect("the present details").seller, seller);
+    }
 }
 
 #[tokio::test]

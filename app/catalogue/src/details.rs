@@ -65,7 +65,7 @@ pub struct EventDetails {
     pub tax: Option<Tax>,
     /// What stands on invoices of orders that were paid before a change, the oldest first.
     pub invoiced_before: Vec<InvoiceFacts>,
-    /// The name of the house, or else of the shop, when the event was created or changed last, for receipts that name
+    /// The name of the house, or else of the shop, when the event or the house was saved last, for receipts that name
     /// no other seller. Empty if that was below cluster version 6.
     pub shop_name: String,
     /// What the rules of the sale say as well. Since cluster version 4.

@@ -5,7 +5,8 @@ mod member_events;
 mod member_view;
 pub mod members;
 pub mod own;
-pub(crate) mod profile;
+mod profile;
+mod seller;
 pub mod tracking_links;
 mod workspace;
 

@@ -15,6 +15,7 @@ use people::limits::HOUSES_PER_FOUNDER_MAX;
 use people::{HouseId, HouseRole};
 
 use super::profile::apply_change;
+use super::seller::renew_events;
 use crate::tax::read_house_tax;
 
 /// Texts with many ends of lines and quotation marks are longer in JSON.
@@ -80,6 +81,8 @@ pub async fn change(
         }
     }
     if content == known && request.revision == known.revision {
+        // An earlier request can have failed after it had saved the house.
+        Box::pin(renew_events(context, &audit, house)).await?;
         return Ok(house_view(context, &rights, house));
     }
     if let Some(account) = new_bank_account(&known, &content) {
@@ -104,6 +107,7 @@ pub async fn change(
     committed.await?.outcome.map_err(rejections::catalogue)?;
     // The answer is read from this node's replica.
     context.backend.catch_up(SYSTEM, deadline).await?;
+    Box::pin(renew_events(context, &audit, house)).await?;
     Ok(house_view(context, &rights, house))
 }
 

@@ -8,12 +8,11 @@ use bank::{Iban, parse_bic};
 use base::Context;
 use base::houses::colour::Colour;
 use base::legal::Statement;
-use base::text_fields::lines;
+use base::text_fields::{bank_details, lines};
 use catalogue::{DocumentId, House, TranslatedText, text};
 use people::address::Address;
 
 const LINE_CHARS_MAX: usize = 100;
-const BANK_DETAILS_CHARS_MAX: usize = 500;
 const EMAIL_TEXT_CHARS_MAX: usize = 2_000;
 
 /// Checks the given fields and writes them into `house`.
@@ -103,13 +102,6 @@ fn line(given: &str) -> Result<String, String> {
     } else {
         Err(format!("at most {LINE_CHARS_MAX} printable characters in one line"))
     }
-}
-
-/// # Errors
-/// A description of the expected format.
-pub(crate) fn bank_details(given: &str) -> Result<String, String> {
-    let text = lines(given, BANK_DETAILS_CHARS_MAX).filter(|text| charts::is_visible(text));
-    text.ok_or_else(|| format!("1 to {BANK_DETAILS_CHARS_MAX} characters"))
 }
 
 fn email_text(given: &str) -> Result<String, String> {

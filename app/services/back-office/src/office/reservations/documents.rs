@@ -12,6 +12,7 @@ use base::halls::Places;
 use base::idempotency::{self, RequestKey};
 use base::identity::Caller;
 use base::people::profile::Profile;
+use base::text_fields::bank_details;
 use catalogue::{EventRecord, text};
 use ledger::orders::Order;
 use locale::Language;
@@ -30,7 +31,6 @@ use sale::tickets::words::{Words, order_page};
 
 use super::record::Request;
 use super::{find, view};
-use crate::houses::profile::bank_details;
 
 /// Issues a pro forma invoice. Its recipient also gets the invoice after the payment.
 ///
