@@ -1,5 +1,7 @@
 //! Goal: a class is one order with its documents, and its reservation changes without losing seats, customer or notes.
 
+use std::sync::atomic::Ordering;
+
 use back_office::office::ReminderMails;
 use catalogue::backend::Backend;
 use mail::{MailSource, NoMessage};
@@ -106,6 +108,42 @@ impl Office {
         let entries = history["history"].as_array().expect("a list").iter();
         entries.filter(|it| it["type"] == "note").cloned().collect()
     }
+}
+
+#[tokio::test]
+async fn a_request_changes_nothing_before_its_audit_record_is_written() {
+    let office = Office::open(TestServer::start().await).await;
+    let (server, olga, event) = (&office.server, &office.olga, &office.event);
+    let order = office.reserve_class().await;
+    let (listed, change) = (office.list(event).await, json!({"tickets": class(24)}));
+    let at_counter = json!({"event_id": event, "seat_ids": ["B-1-1"]});
+    let reservations = format!("/api/v1/events/{event}/reservations");
+    let other = json!({"name": "Class 8a", "tickets": class(2), "until": office.in_days(20)});
+    let address = format!("/api/v1/orders/{}/invoice-address", id(&order));
+
+    server.backend.refuses_audit_records.store(true, Ordering::Relaxed);
+    for answer in [
+        server.post(ORDERS, olga, at_counter.clone()).await,
+        server.post(&reservations, olga, other).await,
+        office.post(&order, "reservation", change.clone()).await,
+    ] {
+        answer.refused(503, "NO_LEADER");
+    }
+    let people = server.backend.copy().2;
+    server.patch(&address, olga, school()).await.refused(503, "NO_LEADER");
+    assert!(server.backend.copy().2 == people);
+    assert_eq!(office.list(event).await, listed);
+    server.backend.refuses_audit_records.store(false, Ordering::Relaxed);
+    server.post(ORDERS, olga, at_counter).await.expect(201);
+
+    // The record of a change that never took place is not in the order's history.
+    server.backend.loses_next_proposal.store(true, Ordering::Relaxed);
+    office
+        .post(&order, "reservation", change)
+        .await
+        .refused(504, "OUTCOME_UNKNOWN");
+    let history = office.get(&order, "history").await.expect(200);
+    assert!(!history.to_string().contains("reservation_changed"), "{history}");
 }
 
 in_both_placements!(a_class_changes_and_keeps_its_number_names_and_notes);

@@ -1,6 +1,7 @@
 //! Goal: personal data is erased when its period has ended, and not while the person has a claim.
 //! Method: the clock is moved forward, and the leader's pass is called directly.
 
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use axum::body::Body;
@@ -112,6 +113,10 @@ async fn imported_attendees_lose_their_names_and_keep_their_tickets() {
     server.backend.advance(250 * DAY_MS);
     assert_eq!(pass(&server).await, Erased::default());
     server.backend.advance(20 * DAY_MS);
+    // Nothing is erased without a record.
+    server.backend.refuses_audit_records.store(true, Ordering::Relaxed);
+    assert_eq!(pass(&server).await, Erased::default());
+    server.backend.refuses_audit_records.store(false, Ordering::Relaxed);
     assert_eq!(pass(&server).await.imported_attendees, 2);
     assert_eq!(pass(&server).await, Erased::default());
 

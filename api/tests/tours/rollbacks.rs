@@ -162,6 +162,8 @@ async fn a_ballot_waits_after_a_restore_until_the_organizer_repeats_the_publishe
         .decide(json!({"decision": "redraw"}))
         .await
         .refused(409, "DRAW_NOT_LOST");
+    // The record is written before the shard decides.
+    assert_eq!(ballot.tour.server.backend.copy().1.audit_log().about("redraw").len(), 1);
     assert_eq!(ballot.result().await, (draw, positions));
     assert!(send_results(tour).await["ann@example.org"].contains("has repeated the published draw"));
 }

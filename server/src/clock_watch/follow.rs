@@ -114,13 +114,6 @@ impl Follower {
 
     async fn reset(&self, groups: &[u32]) -> Result<(), String> {
         let client = self.node.upgrade().ok_or("the node has stopped")?.client();
-        for &group in groups {
-            let proposed = client.propose(group, reset_clock_command(group), TIMEOUT);
-            let committed = proposed.await.map_err(|error| error.to_string())?;
-            let applied = client.wait_applied(group, committed.index, TIMEOUT).await;
-            applied.map_err(|error| error.to_string())?;
-        }
-        tracing::warn!(?groups, "the groups follow this machine's corrected clock");
         let entry = AuditEntry {
             id: self.context.random_id(),
             actor: Actor::Cluster,
@@ -129,6 +122,14 @@ impl Follower {
             about: format!("groups {groups:?}"),
         };
         let added = self.context.add_audit_entry(entry).await;
-        added.map_err(|problem| problem.detail().to_owned())
+        added.map_err(|problem| problem.detail().to_owned())?;
+        for &group in groups {
+            let proposed = client.propose(group, reset_clock_command(group), TIMEOUT);
+            let committed = proposed.await.map_err(|error| error.to_string())?;
+            let applied = client.wait_applied(group, committed.index, TIMEOUT).await;
+            applied.map_err(|error| error.to_string())?;
+        }
+        tracing::warn!(?groups, "the groups follow this machine's corrected clock");
+        Ok(())
     }
 }

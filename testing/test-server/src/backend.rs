@@ -57,6 +57,8 @@ pub struct LocalBackend {
     pub people_age_ms: AtomicU64,
     /// The local catalogue has no events, and cannot catch up.
     pub catalogue_is_disconnected: AtomicBool,
+    /// Audit records without a change of the catalogue are refused.
+    pub refuses_audit_records: AtomicBool,
     pub blobs: LocalBlobs,
     /// The index of the archive finds nothing, as on a node that was just added.
     pub archive_is_unindexed: AtomicBool,
@@ -170,6 +172,7 @@ impl LocalBackend {
             records_read: AtomicU64::new(0),
             people_age_ms: AtomicU64::new(0),
             catalogue_is_disconnected: AtomicBool::new(false),
+            refuses_audit_records: AtomicBool::new(false),
             blobs: LocalBlobs::default(),
             archive_is_unindexed: AtomicBool::new(false),
             ready: AtomicBool::new(true),
@@ -729,6 +732,10 @@ impl Backend for LocalBackend {
         _: Duration,
     ) -> BoxFuture<'_, Result<Committed<CatalogueOutcome>, BackendError>> {
         async move {
+            if matches!(command, CatalogueCommand::AddAuditEntry) && self.refuses_audit_records.load(Ordering::Relaxed)
+            {
+                return Err(BackendError::NoLeader { shard: SYSTEM });
+            }
             let mut state = self.lock();
             if let CatalogueCommand::CreateEvent(record) = &mut command {
                 (state.event_form)(record);

@@ -5,6 +5,7 @@
 //! node.
 
 use std::process::Command;
+use std::sync::atomic::Ordering;
 
 use base::config::ChallengeMode;
 use catalogue::text;
@@ -125,6 +126,13 @@ async fn buyers_and_the_organizer_see_a_large_group_before_and_after_the_draw() 
     olga.open(&format!("{live}?refresh=true&slow=true"))
         .await
         .has("firm.example");
+
+    // Nothing changes without its audit record.
+    server.backend.refuses_audit_records.store(true, Ordering::Relaxed);
+    olga.press(&page, "Exempt", &[]).await;
+    server.backend.refuses_audit_records.store(false, Ordering::Relaxed);
+    let page = olga.open(&live).await;
+    page.has("2 at the back");
 
     let page = olga.press(&page, "Exempt", &[]).await;
     page.has("firm.example Exempt. All 8 entries are in the ordinary order.");

@@ -68,9 +68,6 @@ pub async fn change(
         exemption,
         is_exempt: request.is_exempt,
     };
-    let deadline = context.config.limits.deadline;
-    let committed = context.backend.propose(shard, command, deadline).await?;
-    committed.outcome.map_err(rejections::problem)?;
     let action = if request.is_exempt {
         "queue.exempt"
     } else {
@@ -78,6 +75,9 @@ pub async fn change(
     };
     let entry = audit.entry(context, action, format!("{} {domain}", text::id(event.0)));
     context.add_audit_entry(entry).await?;
+    let deadline = context.config.limits.deadline;
+    let committed = context.backend.propose(shard, command, deadline).await?;
+    committed.outcome.map_err(rejections::problem)?;
     context.backend.catch_up(shard, deadline).await?;
     let group = read_room(context, &record, |room| room.group(tag))?;
     Ok(view(Some(domain), group.ok_or_else(no_groups)?))

@@ -5,7 +5,7 @@ use after_sale::gate::imported_details::open_details;
 use api_types::gate::{Details, PreviewTicket};
 use api_types::problem::{Code, Problem};
 use base::Context;
-use catalogue::EventRecord;
+use catalogue::{AuditEntry, EventRecord};
 use ledger::TicketId;
 use ledger::command::ImportedTicket;
 use ledger::limits::IMPORTS_PER_COMMAND_MAX;
@@ -13,12 +13,17 @@ use ledger::limits::IMPORTS_PER_COMMAND_MAX;
 use super::store;
 
 /// Leaves only the code and the section of each imported ticket, and adds the number of changed ones to `count`.
-/// Validity and scans stay, so that the event's attendance does not change.
+/// Validity and scans stay, so that the event's attendance does not change. `begin` is recorded before any change.
 ///
 /// # Errors
 /// A ticket cannot be decrypted, or a command has failed. A repetition continues with the tickets that still have
 /// details.
-pub(crate) async fn erase_details(context: &Context, record: &EventRecord, count: &mut u64) -> Result<(), Problem> {
+pub(crate) async fn erase_details(
+    context: &Context,
+    record: &EventRecord,
+    begin: &AuditEntry,
+    count: &mut u64,
+) -> Result<(), Problem> {
     let (event, mut next) = (record.plan.event, Some(TicketId(0)));
     while let Some(first) = next {
         let page: Vec<ImportedTicket> = context.read(shard(record), |ledger, _| {
@@ -43,6 +48,9 @@ pub(crate) async fn erase_details(context: &Context, record: &EventRecord, count
             }
         }
         if !changed.is_empty() {
+            if *count == 0 {
+                context.live().add_audit_entry(begin.clone()).await?;
+            }
             store(context, record, &changed).await?;
             *count += changed.len() as u64;
         }

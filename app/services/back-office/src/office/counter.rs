@@ -69,11 +69,7 @@ pub async fn reserve(
         replaces: request.replaces,
         office: OfficeOrder::until(until),
     };
-    let order = reserve_at_office(context, &record, wish).await?;
-    let about = format!("{} for {}", text::id(event.0), text::id(order.0));
-    context
-        .add_audit_entry(audit.entry(context, "office.reserve", about))
-        .await?;
+    let order = reserve_at_office(context, &audit, &record, wish).await?;
     let found: FoundOrder = wait_until_held(context, order, buyer).await?;
     let mut names = request.names;
     // Without an address, the customer is found by the name on the tickets.

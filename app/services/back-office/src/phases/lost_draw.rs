@@ -27,17 +27,17 @@ pub async fn decide(
     let published = published_draw(&request)?;
     let phase = tour.phase(number)?;
     let (event, shard) = (phase.plan.event, phase.plan.rules.waiting_room_shard);
-    let command = Command::DecideLostDraw { event, published };
-    let deadline = context.config.limits.deadline;
-    let committed = context.backend.propose(shard, command, deadline).await?;
-    committed.outcome.map_err(rejections::problem)?;
     let what = published.map_or("redraw".to_owned(), |it| {
         format!("repeat {} round {}", text::hex(&it.root), it.round)
     });
     let night = text::id(tour.night.plan.event.0);
     let about = format!("{night} {:?} {what}", phase.name);
     let entry = audit.entry(context, "phase.lost_draw", about);
-    context.add_audit_entry(entry).await
+    context.add_audit_entry(entry).await?;
+    let command = Command::DecideLostDraw { event, published };
+    let deadline = context.config.limits.deadline;
+    let committed = context.backend.propose(shard, command, deadline).await?;
+    committed.outcome.map(drop).map_err(rejections::problem)
 }
 
 /// The draw that the request repeats; `None` if it orders a new one.

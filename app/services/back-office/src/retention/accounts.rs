@@ -7,6 +7,7 @@ use after_sale::account::corrected_addresses;
 use api_types::problem::Problem;
 use base::Context;
 use base::rejections::unexpected_acceptance;
+use catalogue::AuditEntry;
 use catalogue::backend::read_people;
 use ledger::BuyerId;
 use people::limits::ERASED_PER_COMMAND_MAX;
@@ -21,7 +22,12 @@ const BATCH_ACCOUNTS: usize = 10_000;
 /// Leaves the system group to sign-ins.
 const COMMAND_PAUSE: Duration = Duration::from_millis(50);
 
-pub(super) async fn erase(context: &Context, periods: AccountPeriods, erased: &mut Erased) -> Result<(), Problem> {
+pub(super) async fn erase(
+    context: &Context,
+    periods: AccountPeriods,
+    begin: &AuditEntry,
+    erased: &mut Erased,
+) -> Result<(), Problem> {
     let awaits_first_command = read_people(&*context.backend, |people, _| {
         people.has_personal_data() && !people.records_activity()
     });
@@ -45,6 +51,9 @@ pub(super) async fn erase(context: &Context, periods: AccountPeriods, erased: &m
         }
         claims::remove_claimants(context, &mut batch).await?;
         for persons in Vec::from_iter(batch).chunks(ERASED_PER_COMMAND_MAX) {
+            if *erased == Erased::default() {
+                context.add_audit_entry(begin.clone()).await?;
+            }
             propose(context, persons, periods, erased).await?;
             tokio::time::sleep(COMMAND_PAUSE).await;
         }

@@ -6,7 +6,7 @@ use api_types::problem::Problem;
 use base::Context;
 use catalogue::archive::ArchivedEvent;
 use catalogue::backend::read_catalogue;
-use catalogue::text;
+use catalogue::{AuditEntry, text};
 use ledger::Timestamp;
 
 use super::{Erased, report_failure};
@@ -16,13 +16,13 @@ use crate::imported_tickets::erase_details;
 const RESTORES_PER_PASS_MAX: usize = 2;
 
 /// An event that fails does not keep the others from being erased.
-pub(super) async fn erase(context: &Context, period_ms: u64, erased: &mut Erased) {
+pub(super) async fn erase(context: &Context, period_ms: u64, begin: &AuditEntry, erased: &mut Erased) {
     let now = context.backend.now();
     let has_expired = |end: Timestamp| now.since_ms(end) >= period_ms;
     let count = &mut erased.imported_attendees;
     for record in context.backend.events() {
         if record.details.over_at().is_some_and(has_expired) {
-            let result = erase_details(context, &record, count).await;
+            let result = erase_details(context, &record, begin, count).await;
             report_failure(context, &text::id(record.plan.event.0), result);
         }
     }
@@ -37,13 +37,18 @@ pub(super) async fn erase(context: &Context, period_ms: u64, erased: &mut Erased
     let first = context.random_id().checked_rem(archived.len() as u128);
     archived.rotate_left(first.unwrap_or(0) as usize);
     for event in archived.iter().take(RESTORES_PER_PASS_MAX) {
-        let result = erase_in_archive(context, event, count).await;
+        let result = erase_in_archive(context, event, begin, count).await;
         report_failure(context, &text::id(event.event.0), result);
     }
 }
 
-async fn erase_in_archive(context: &Context, archived: &Arc<ArchivedEvent>, count: &mut u64) -> Result<(), Problem> {
+async fn erase_in_archive(
+    context: &Context,
+    archived: &Arc<ArchivedEvent>,
+    begin: &AuditEntry,
+    count: &mut u64,
+) -> Result<(), Problem> {
     let context = context.in_archive(archived).await?;
     let record = context.event(archived.event)?;
-    erase_details(&context, &record, count).await
+    erase_details(&context, &record, begin, count).await
 }

@@ -13,12 +13,15 @@ use after_sale::account::corrected_addresses;
 use api_types::problem::Problem;
 use base::Context;
 use base::metrics::Kind;
+use catalogue::backend::read_catalogue;
 use catalogue::{Actor, AuditEntry};
 use futures::future::BoxFuture;
 use people::AccountPeriods;
 
 /// The action in the audit record of a pass that has erased something.
 pub const ERASE_ACTION: &str = "retention.erase";
+/// The action in the audit record that precedes a pass's first erasure.
+const BEGIN_ACTION: &str = "retention.begin";
 const DAY_MS: u64 = 24 * 3_600_000;
 /// Time from an election to the first pass.
 const FIRST_PAUSE: Duration = Duration::from_secs(5 * 60);
@@ -65,19 +68,20 @@ pub fn erase_expired(context: &Context, periods: RetentionPeriods) -> BoxFuture<
         if backend.awaits_reconciliation() || backend.is_clock_doubtful() {
             return erased;
         }
+        let begin = own_entry(context, BEGIN_ACTION, "expired personal data is erased".to_owned());
         let period_ms = |days: u64| (days > 0).then_some(days.saturating_mul(DAY_MS));
         let of_accounts = AccountPeriods {
             inactive_ms: period_ms(periods.inactive_account_days),
             unclaimed_ms: period_ms(periods.unclaimed_account_days),
         };
         if of_accounts != AccountPeriods::default() {
-            let result = accounts::erase(context, of_accounts, &mut erased).await;
+            let result = accounts::erase(context, of_accounts, &begin, &mut erased).await;
             report_failure(context, "accounts", result);
         }
         if let Some(period_ms) = period_ms(periods.imported_attendee_days) {
-            attendees::erase(context, period_ms, &mut erased).await;
+            attendees::erase(context, period_ms, &begin, &mut erased).await;
         }
-        if erased != Erased::default() {
+        if erased != Erased::default() || is_unfinished(context) {
             let result = record(context, erased).await;
             report_failure(context, "audit record", result);
         }
@@ -105,16 +109,28 @@ async fn record(context: &Context, erased: Erased) -> Result<(), Problem> {
         let counters = &context.metrics.retention_erased;
         counters.get_or_create(&Kind { kind }).inc_by(count);
     }
-    let entry = AuditEntry {
+    let about = format!(
+        "{inactive_accounts} inactive accounts, {unclaimed_accounts} unclaimed accounts, {imported_attendees} imported attendees"
+    );
+    context.add_audit_entry(own_entry(context, ERASE_ACTION, about)).await
+}
+
+/// Whether a pass has begun to erase and lacks its last record, on which the purge of the logs depends.
+fn is_unfinished(context: &Context) -> bool {
+    read_catalogue(&*context.backend, |catalogue| {
+        let mut actions = catalogue.audit_log().records().map(|it| it.entry.action.as_str());
+        actions.rfind(|it| [BEGIN_ACTION, ERASE_ACTION].contains(it)) == Some(BEGIN_ACTION)
+    })
+}
+
+fn own_entry(context: &Context, action: &str, about: String) -> AuditEntry {
+    AuditEntry {
         id: context.random_id(),
         actor: Actor::Cluster,
         request: String::new(),
-        action: ERASE_ACTION.to_owned(),
-        about: format!(
-            "{inactive_accounts} inactive accounts, {unclaimed_accounts} unclaimed accounts, {imported_attendees} imported attendees"
-        ),
-    };
-    context.add_audit_entry(entry).await
+        action: action.to_owned(),
+        about,
+    }
 }
 
 fn report_failure(context: &Context, about: &str, result: Result<(), Problem>) {

@@ -137,11 +137,8 @@ pub async fn change(
     let (Some(FoundOrder::Open(order)), _) = read_local(context, found.id())? else {
         return Err(closed());
     };
-    let address = replace(context, &order, query.expected_version, address).await?;
-    if !is_own {
-        let entry = audit.entry(context, "order.invoice_address", catalogue::text::id(order.id.0));
-        context.add_audit_entry(entry).await?;
-    }
+    let audit = (!is_own).then_some(&audit);
+    let address = replace(context, audit, &order, query.expected_version, address).await?;
     // A paid order reports its new documents instead.
     if order.is_reservation() && order.phase() == OrderPhase::Held {
         report_correction(context, order.id).await?;
@@ -154,12 +151,13 @@ pub async fn change(
 /// Validates and stores an order's billing address, and replaces issued invoices. Unlike [`change`], it does not check
 /// rights.
 pub async fn save(context: &Context, order: &Order, address: Address) -> Result<Address, Problem> {
-    replace(context, order, None, address).await
+    replace(context, None, order, None, address).await
 }
 
-/// As [`save`], if the stored address has the `expected` version.
+/// As [`save`], if the stored address has the `expected` version. With `audit`, the request is recorded first.
 async fn replace(
     context: &Context,
+    audit: Option<&AuditContext>,
     order: &Order,
     expected: Option<u64>,
     address: Address,
@@ -169,6 +167,10 @@ async fn replace(
     let until = changed_until(&record, order, now).filter(|until| now < *until);
     let until = until.ok_or_else(closed)?;
     let address = read_address(address)?;
+    if let Some(audit) = audit {
+        let entry = audit.entry(context, "order.invoice_address", catalogue::text::id(order.id.0));
+        context.add_audit_entry(entry).await?;
+    }
     retry_on_conflict(|| async {
         let stored = current_addresses(context, order).await?;
         versions::require(expected, stored.recipients.version())?;

@@ -2,8 +2,9 @@
 //! can be held.
 
 use api_types::problem::Problem;
-use base::SaleContext;
-use catalogue::EventRecord;
+use base::auth::AuditContext;
+use base::{Context, SaleContext};
+use catalogue::{AuditEntry, EventRecord, text};
 use ledger::command::{CloseReason, OfficeOrder, QueuePass, VoucherCode};
 use ledger::{BuyerId, OrderId, Rejection, SourceId};
 use tokio::time::Instant;
@@ -24,6 +25,8 @@ pub struct Attempts<'a> {
     pub instead_of: Option<OrderId>,
     pub voucher: Option<VoucherCode>,
     pub office: Option<OfficeOrder>,
+    /// The clerk's request, for the audit log; `None` for a buyer's.
+    pub audit: Option<(&'a Context, &'a AuditContext)>,
     pub source: SourceId,
     pub deadline: Instant,
 }
@@ -43,9 +46,22 @@ pub struct Refused {
 }
 
 impl Attempts<'_> {
+    /// Writes the audit record of a clerk's attempt. It has the order's id, so a repetition adds no second one.
+    pub async fn record_sale(&self, number: usize) -> Result<(), Problem> {
+        let Some((context, audit)) = self.audit else {
+            return Ok(());
+        };
+        let id = self.seed.order_id(number).0;
+        let about = format!("{} for {}", text::id(self.record.plan.event.0), text::id(id));
+        let entry = audit.entry(context, "office.reserve", about);
+        Box::pin(context.add_audit_entry(AuditEntry { id, ..entry })).await
+    }
+
     pub async fn run(&self) -> Result<Opened, Refused> {
         let mut left = 0;
         for (number, legs) in self.plan.attempts.iter().enumerate() {
+            let recorded = self.record_sale(number).await;
+            recorded.map_err(|problem| Refused { problem, why: None })?;
             let order = NewOrder {
                 id: self.seed.order_id(number),
                 event: self.record.plan.event,

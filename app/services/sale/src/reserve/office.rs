@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 use api_types::problem::{Code, Problem};
 use api_types::reserve::{BestAvailable, ReserveRequest, StandingWant};
+use base::auth::AuditContext;
 use base::{Context, rejections};
 use bytes::Bytes;
 use catalogue::backend::{SYSTEM, read_people};
@@ -41,7 +42,12 @@ pub struct OfficeWish {
 }
 
 /// Opens a box office reservation with all of the requested seats, or fails and holds none.
-pub async fn reserve_at_office(context: &Context, record: &EventRecord, wish: OfficeWish) -> Result<OrderId, Problem> {
+pub async fn reserve_at_office(
+    context: &Context,
+    audit: &AuditContext,
+    record: &EventRecord,
+    wish: OfficeWish,
+) -> Result<OrderId, Problem> {
     let event = record.plan.event;
     let mut seed = seed(context, record, wish.buyer, &wish.key).await?;
     if let Some(known) = seed.find_order(context).await? {
@@ -114,6 +120,7 @@ pub async fn reserve_at_office(context: &Context, record: &EventRecord, wish: Of
         instead_of: None,
         voucher: earlier.as_deref().and_then(|it| kept_code(context, it, wish.buyer)),
         office: Some(wish.office),
+        audit: Some((context, audit)),
         source: earlier.as_ref().map(|it| it.source).unwrap_or_default(),
         deadline: Instant::now() + context.config.limits.deadline,
     };
@@ -182,6 +189,7 @@ async fn release_first(attempts: &Attempts<'_>, earlier: &Order) -> Result<(), P
         let detail = "in this sale, released seats are available to others first";
         return Err(Problem::new(Code::ORDER_NOT_REPLACEABLE, detail));
     }
+    attempts.record_sale(0).await?;
     replace::end(attempts, earlier).await?;
     replace::wait_until_free(attempts, earlier).await;
     Ok(())

@@ -313,6 +313,7 @@ impl HoldRequest<'_> {
             instead_of: None,
             voucher: self.voucher,
             office: None,
+            audit: None,
             source: self.source(),
             deadline: Instant::now() + self.context.config.limits.deadline,
         };

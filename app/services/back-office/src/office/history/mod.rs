@@ -89,7 +89,7 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHi
             instead_of: None,
         }
     };
-    let log = staff::Log::of(context, found.id()).await;
+    let log = staff::Log::of(context, &found).await;
     let mut incomplete = !log.is_complete;
     let by_office = match &found {
         FoundOrder::Open(order) => {

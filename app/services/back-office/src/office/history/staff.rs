@@ -5,8 +5,9 @@ use base::Context;
 use base::auth::audit::{self, AuditRecords};
 use catalogue::{Actor, AuditRecord, text};
 use ledger::orders::Order;
-use ledger::{BuyerId, OrderId, Timestamp};
+use ledger::{BuyerId, Timestamp};
 use people::OrderFile;
+use sale::orders::FoundOrder;
 use sale::orders::contact::{Contact, contact};
 
 use super::entry::Entries;
@@ -32,8 +33,8 @@ pub struct Record {
 }
 
 impl Log {
-    pub async fn of(context: &Context, order: OrderId) -> Self {
-        let (records, is_complete) = with_replaced(context, order).await;
+    pub async fn of(context: &Context, found: &FoundOrder) -> Self {
+        let (records, is_complete) = with_replaced(context, found).await;
         let record = |record: AuditRecord| Record {
             at: record.at,
             by: name(context, &record.entry.actor),
@@ -71,11 +72,20 @@ impl Log {
 }
 
 /// The records about an order, and about the reservations that it has replaced, and whether they are complete.
-async fn with_replaced(context: &Context, mut order: OrderId) -> (Vec<AuditRecord>, bool) {
-    let (mut all, mut is_complete) = (Vec::new(), true);
+async fn with_replaced(context: &Context, found: &FoundOrder) -> (Vec<AuditRecord>, bool) {
+    let (mut all, mut is_complete, mut order) = (Vec::new(), true, found.id());
     for _ in 0..=REPLACED_MAX {
-        let AuditRecords { records, failure } = audit::audit_records(context, order.0, None).await;
+        let AuditRecords { mut records, failure } = audit::audit_records(context, order.0, None).await;
         is_complete &= failure.is_none();
+        // A change is recorded before it is tried. Only the last one can have ended the order, and for a replaced
+        // order that one is among its successor's records.
+        let from = format!("{} into ", text::id(order.0));
+        let is_tried =
+            |it: &mut AuditRecord| it.entry.action == "reservation.change" && it.entry.about.starts_with(&from);
+        let tried = Vec::from_iter(records.extract_if(.., is_tried));
+        if order == found.id() && matches!(found, FoundOrder::Closed(_)) {
+            all.extend(tried.into_iter().next_back());
+        }
         let into = format!(" into {}", text::id(order.0));
         let mut changes = records.iter().filter(|it| it.entry.action == "reservation.change");
         let earlier = changes.find_map(|it| text::parse_order(it.entry.about.strip_suffix(into.as_str())?));

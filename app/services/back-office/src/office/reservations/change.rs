@@ -136,12 +136,7 @@ async fn complete(opening: &Opening<'_>, order: &Order, is_repeated: bool) -> Re
     if opening.instead_of().is_none() {
         hand_over(request.context, opening.record, earlier, order, is_repeated).await?;
     }
-    let about = format!("{} into {}", text::id(earlier.0), text::id(order.id.0));
-    let recorded = async {
-        opening.copy_file(order.id, true).await?;
-        request.context.forget_orders(opening.buyer, vec![earlier]).await;
-        request.record_sale(order).await?;
-        request.record("reservation.change", order.id, about, None).await
-    };
-    recorded.await.map_err(find::unfinished)
+    opening.copy_file(order.id, true).await.map_err(find::unfinished)?;
+    request.context.forget_orders(opening.buyer, vec![earlier]).await;
+    Ok(())
 }

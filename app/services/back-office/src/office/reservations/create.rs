@@ -63,7 +63,6 @@ pub async fn create(
             Box::pin(opening.open(&content)).await?
         }
     };
-    request.record_sale(&order).await.map_err(find::unfinished)?;
     announce(&request, &record, &order, wanted.send_email)
         .await
         .map_err(find::unfinished)

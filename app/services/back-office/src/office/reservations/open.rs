@@ -6,8 +6,8 @@ use base::identity::Caller;
 use base::input::id_of_key;
 use base::people::profile::Profile;
 use bytes::Bytes;
-use catalogue::EventRecord;
 use catalogue::backend::read_people;
+use catalogue::{EventRecord, text};
 use ledger::command::{LegWant, OfficeOrder, OpenOrder, VoucherCode};
 use ledger::orders::Order;
 use ledger::quotas::Claimant;
@@ -98,6 +98,7 @@ impl Opening<'_> {
                 Err(problem) => return self.repeated().await?.ok_or(problem),
             };
             let id = open.order;
+            Box::pin(self.record_sale(id)).await?;
             let outcome = find::decide(context, id, Command::OpenOrder(Box::new(open))).await?;
             // Only this refusal is remembered, so that a concurrent repetition cannot open the order either.
             if matches!(outcome, Ok(Acceptance::OrderRefused(_))) {
@@ -119,6 +120,18 @@ impl Opening<'_> {
                 return Err(problem_of(why, self.record));
             }
         }
+    }
+
+    /// Makes the order the caller's own sale, and links it to the one that it replaces.
+    async fn record_sale(&self, order: OrderId) -> Result<(), Problem> {
+        let (request, id) = (self.request, text::id(order.0));
+        let about = format!("{} for {id}", text::id(self.record.plan.event.0));
+        request.record("office.reserve", order, about, None).await?;
+        if let Some(earlier) = self.replaces.map(FoundOrder::id) {
+            let about = format!("{} into {id}", text::id(earlier.0));
+            request.record("reservation.change", order, about, None).await?;
+        }
+        Ok(())
     }
 
     /// Gives the order the notes and invoices of the one that it replaces.

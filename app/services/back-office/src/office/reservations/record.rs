@@ -8,7 +8,6 @@ use base::idempotency::RequestKey;
 use base::input::id_of_key;
 use catalogue::backend::SYSTEM;
 use catalogue::text;
-use ledger::orders::Order;
 use ledger::{EventId, OrderId};
 use people::PeopleCommand;
 
@@ -23,12 +22,6 @@ impl<'a> Request<'a> {
     pub fn new(context: &'a Context, audit: AuditContext, key: RequestKey) -> Self {
         let key = key.key.unwrap_or_else(|| text::id(context.random_id()));
         Self { context, audit, key }
-    }
-
-    /// Makes the order the caller's own sale.
-    pub async fn record_sale(&self, order: &Order) -> Result<(), Problem> {
-        let about = format!("{} for {}", text::id(order.event.0), text::id(order.id.0));
-        self.record("office.reserve", order.id, about, None).await
     }
 
     /// Commits a record, in one entry with a command about an event, unless the order has it. `about` contains the
