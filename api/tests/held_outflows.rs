@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use ledger::payments::{AttemptState, PaymentResult, PaymentStep};
 use ledger::version::REFUND_FACTS;
 use serde_json::{Value, json};
 use test_server::server::{Answer, SHARDS};
@@ -130,6 +131,58 @@ async fn a_refund_at_a_replaced_account_becomes_a_held_debt() {
     }
     let held = holds(server, olga, &dates.order).await;
     assert_eq!(held, json!([["unknown_refund", true]]));
+}
+
+/// The first payment is captured after it was declined. The second one pays the order, or is declined too.
+#[tokio::test]
+async fn the_return_of_an_unused_payment_at_a_replaced_account_is_held() {
+    for (second, status, state) in [
+        ("pm_ok", 200, AttemptState::Owed),
+        ("pm_decline", 402, AttemptState::RefundFailed),
+    ] {
+        let server = &TestServer::start().await;
+        let hall = server.event(|_| ()).await;
+        let ann = &server.token("ann", "buyer").await;
+        let olga = &server.token("olga", "organizer").await;
+        let path = server.reserve(&hall, ann, ["A-2-1"]).await;
+        assert_eq!(server.pay_with(&path, ann, "pm_decline").await.status, 402);
+        assert_eq!(server.pay_with(&path, ann, second).await.status, status);
+        let id = path.rsplit('/').next().expect("an id");
+        let order = catalogue::text::parse_order(id).expect("an id");
+
+        let reason = payments::ACCOUNT_REPLACED.to_owned();
+        *server.gateway.refunds.lock().expect("no panics") = vec![payments::GatewayAnswer::Refused { reason }];
+        let reference = "pay_late".into();
+        let late = ledger::Command::RecordPayment {
+            order,
+            step: PaymentStep::Capture,
+            attempt: 1,
+            opened_s: None,
+            result: PaymentResult::Done { reference },
+        };
+        let deadline = Duration::from_secs(10);
+        let recorded = server.context.backend.propose(order.home(), late, deadline).await;
+        assert!(recorded.is_ok_and(|it| it.outcome.is_ok()));
+        let first = |ledger: &ledger::Ledger| ledger.attempt(order, 1).map(|it| it.state);
+        for _ in 0..1_000 {
+            if server.backend.read_ledger(order.home(), first) == Some(state) {
+                break;
+            }
+            tokio::time::sleep(Duration::from_millis(10)).await;
+        }
+        assert_eq!(server.backend.read_ledger(order.home(), first), Some(state));
+        if state == AttemptState::Owed {
+            assert_eq!(holds(server, olga, id).await, json!([["unknown_refund", true]]));
+        }
+
+        let mut close = json!({"paid_otherwise": true});
+        let refused = refund(server, olga, id, close.clone()).await;
+        assert_eq!(refused.refused(409, "PAYMENT_DISPUTED")["hold"], "unknown_refund");
+        close["despite_dispute"] = json!(true);
+        refund(server, olga, id, close).await.expect(202);
+        let closed = server.backend.read_ledger(order.home(), first);
+        assert_eq!(closed, Some(AttemptState::ReturnedOtherwise));
+    }
 }
 
 #[tokio::test]

@@ -80,7 +80,7 @@ pub use provider_event::{EventKind, ProviderEvent, Refusal, SuspensionNotice};
 pub use provider_refund::{PaymentReading, ProviderRefund, RefundNotice, RetryTerms, parse_claim};
 #[cfg(not(madsim))]
 pub use providers::{find_provider, provider_names};
-pub use refund_failure::{RefundFailure, lacks_funds};
+pub use refund_failure::{ACCOUNT_REPLACED, RefundFailure, lacks_funds};
 pub use result_notice::ResultNotice;
 pub use sandbox_webhook::{SandboxWebhook, read_sandbox_webhook};
 pub use settings::{AdyenSettings, Provider, ProviderSettings, SettingError};

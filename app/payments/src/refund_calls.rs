@@ -15,15 +15,13 @@ use ledger::payments::{
 };
 use ledger::{Command, Money, Timestamp};
 
-use crate::refund_failure::REFUND_REJECTED;
+use crate::refund_failure::{ACCOUNT_REPLACED, REFUND_REJECTED};
 use crate::without_look_up::WEBHOOK_WITHIN;
 use crate::worker::{RECORD_DEADLINE, Worker};
 use crate::{GatewayAnswer, PaymentCall, PaymentGateway, ProviderRefund, RetryTerms};
 
 /// The refusal of a refund whose payment belongs to an account that was replaced.
 const PAYMENT_MISSING: &str = "resource_missing";
-/// The failure reason that staff see for such a refund.
-const ACCOUNT_REPLACED: &str = "the account was replaced; look at the former one";
 
 /// How a due call has ended.
 pub(crate) enum Sent {
@@ -84,7 +82,7 @@ impl Worker<'_> {
             // The former account may have carried out an earlier call, of which a stopped node leaves no trace.
             let held = ReportedRefund {
                 failure: Some(RefundError {
-                    reason: format!("{REFUND_REJECTED}{ACCOUNT_REPLACED}"),
+                    reason: ACCOUNT_REPLACED.to_owned(),
                     is_final: true,
                 }),
                 ..report_of(due, "", RefundStatus::Unknown)

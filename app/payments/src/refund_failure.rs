@@ -20,6 +20,9 @@ pub(crate) const PAYMENT_BOUNCED: &str = "payment_bounced";
 
 /// The prefix of a failure reason which means that the provider would refuse the refund again.
 pub(crate) const REFUND_REJECTED: &str = "rejected: ";
+/// The failure reason of a refund whose payment belongs to a replaced account, which may have returned the money. The
+/// ledger stores it, and a payout is held for it, so the text must not change.
+pub const ACCOUNT_REPLACED: &str = "rejected: the account was replaced; look at the former one";
 /// The failure reason of a refund whose money the buyer's bank has already taken back with a chargeback.
 const PAYMENT_DISPUTED: &str = "charge_disputed";
 /// The payment provider's reasons for a failed refund which mean that the buyer's bank has already taken the payment
@@ -165,6 +168,7 @@ mod tests {
         assert!(is_abandoned("declined", 0, 9, 181));
         assert!(!is_abandoned("declined", 0, 0, 181));
         assert!(is_abandoned("insufficient_funds", 0, 9, 0));
+        assert!(is_abandoned(ACCOUNT_REPLACED, 0, 9, 0));
         // Only with four failures is the account not reconciled.
         assert!(is_abandoned("declined", 4, 9, 0));
         assert!(!is_abandoned("charge_disputed", 4, 9, 0));

@@ -70,7 +70,7 @@ async fn the_return_of_an_absent_payment_fails_only_at_a_replaced_account() {
     let gateway = crate::stripe::connect(&standin::settings(), Box::new(TwoPages(200)));
     let gateway = gateway.unwrap_or_else(|error| panic!("{error}"));
     let call = call("pi_former", false);
-    let replaced = refused("the account was replaced; look at the former one");
+    let replaced = refused(crate::ACCOUNT_REPLACED);
     for (has_replaced, expected) in [(false, GatewayAnswer::Unknown), (true, replaced)] {
         let answer = crate::refund_calls::return_payment(&*gateway, &call, has_replaced);
         assert_eq!(answer.await, expected);

@@ -9,7 +9,7 @@ use ledger::{OrderId, version};
 use people::HouseId;
 
 use super::hold::{Hold, closes};
-use super::outflow::Exit;
+use super::outflow::{Exit, has_unknown_return};
 use super::payout_files::unchecked_since;
 use super::sources::Payments;
 use crate::orders::overdrawn::overdrawn_order;
@@ -56,6 +56,10 @@ pub(super) async fn holds(context: &Context, id: OrderId, exits: &[Exit]) -> Res
         if is_unsettled {
             add(HoldReason::UnsettledRefund, id);
         }
+    }
+    // The order can be closed.
+    if is_wanted(HoldReason::UnknownRefund) && context.read(id.home(), |ledger, _| has_unknown_return(ledger, id))? {
+        add(HoldReason::UnknownRefund, id);
     }
     // The provider does not say which tickets a dispute is about, so a holder is refused even if other tickets bear it.
     let is_holder = exits.contains(&Exit::HolderClaim);

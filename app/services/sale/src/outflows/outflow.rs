@@ -8,8 +8,9 @@ use ledger::command::{ExchangeTickets, MoveTickets, MovedPrice, OfficeRefund, Pa
 use ledger::credit::Credit;
 use ledger::journal::{Posting, Totals};
 use ledger::office::OfficeWay;
-use ledger::payments::PaymentKind;
+use ledger::payments::{AttemptState, PaymentKind};
 use ledger::{BuyerId, Command, Ledger, Money, OrderId, Rejection, TicketId};
+use payments::ACCOUNT_REPLACED;
 use serde_json::json;
 
 use super::hold::Hold;
@@ -164,6 +165,8 @@ impl Outflow {
                 };
                 exits.push(Exit::Claim);
                 exits.extend(open_exits(ledger, id).into_iter().map(by_hand));
+                // The books lack this money if the order was never paid.
+                exits.extend(has_unknown_return(ledger, id).then_some(Exit::Online));
             }
             Self::Return { tickets, credit, .. } => {
                 // A replica that lacks the order cannot tell that the request is a repetition.
@@ -249,6 +252,17 @@ fn has_nothing_by_hand(ledger: &Ledger, id: OrderId) -> bool {
     let mut unclaimed = PaymentKind::Unclaimed.numbers();
     money.is_some_and(|it| [it.owed, it.stuck, it.paid_out] == [Money::ZERO; 3])
         && unclaimed.all(|number| ledger.attempt(id, number).is_none())
+}
+
+/// Whether an order has a payment that has bought nothing, and whose return is open at a replaced account. That account
+/// may have returned it. The ledger stores refunds only for the payment of the sale, so the failure reason decides.
+pub(super) fn has_unknown_return(ledger: &Ledger, id: OrderId) -> bool {
+    use AttemptState::{Owed, RefundFailed, Refunding};
+    let numbers = PaymentKind::Checkout.numbers();
+    numbers.filter_map(|number| ledger.attempt(id, number)).any(|attempt| {
+        let reason = attempt.rare.refund().map(|it| it.reason.as_str());
+        matches!(attempt.state, Owed | RefundFailed | Refunding) && reason == Some(ACCOUNT_REPLACED)
+    })
 }
 
 fn debts(ledger: &Ledger, id: OrderId) -> Vec<Exit> {
