@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use ledger::payments::{AttemptState, PaymentResult, PaymentStep};
 use ledger::version::REFUND_FACTS;
+use ledger::{Command, OrderId};
 use serde_json::{Value, json};
 use test_server::server::{Answer, SHARDS};
 use test_server::{LocalBackend, TestServer};
@@ -30,6 +31,27 @@ async fn holds(server: &TestServer, olga: &str, order: &str) -> Value {
     let history = history.expect(200);
     let holds = history["refund_holds"].as_array().into_iter().flatten();
     holds.map(|it| json!([it["reason"], it["stops_payout"]])).collect()
+}
+
+async fn record(server: &TestServer, order: OrderId, command: Command) {
+    let deadline = Duration::from_secs(10);
+    let recorded = server.context.backend.propose(order.home(), command, deadline).await;
+    assert!(recorded.is_ok_and(|it| it.outcome.is_ok()));
+}
+
+/// Reports the capture of another payment for the first attempt. If that has a payment, the new one is unclaimed.
+async fn capture_late(server: &TestServer, id: &str) -> OrderId {
+    let order = catalogue::text::parse_order(id).expect("an id");
+    let reference = "pay_late".into();
+    let late = Command::RecordPayment {
+        order,
+        step: PaymentStep::Capture,
+        attempt: 1,
+        opened_s: None,
+        result: PaymentResult::Done { reference },
+    };
+    record(server, order, late).await;
+    order
 }
 
 /// Waits until the provider has these refunds of the order.
@@ -148,21 +170,10 @@ async fn the_return_of_an_unused_payment_at_a_replaced_account_is_held() {
         assert_eq!(server.pay_with(&path, ann, "pm_decline").await.status, 402);
         assert_eq!(server.pay_with(&path, ann, second).await.status, status);
         let id = path.rsplit('/').next().expect("an id");
-        let order = catalogue::text::parse_order(id).expect("an id");
 
         let reason = payments::ACCOUNT_REPLACED.to_owned();
         *server.gateway.refunds.lock().expect("no panics") = vec![payments::GatewayAnswer::Refused { reason }];
-        let reference = "pay_late".into();
-        let late = ledger::Command::RecordPayment {
-            order,
-            step: PaymentStep::Capture,
-            attempt: 1,
-            opened_s: None,
-            result: PaymentResult::Done { reference },
-        };
-        let deadline = Duration::from_secs(10);
-        let recorded = server.context.backend.propose(order.home(), late, deadline).await;
-        assert!(recorded.is_ok_and(|it| it.outcome.is_ok()));
+        let order = capture_late(server, id).await;
         let first = |ledger: &ledger::Ledger| ledger.attempt(order, 1).map(|it| it.state);
         for _ in 0..1_000 {
             if server.backend.read_ledger(order.home(), first) == Some(state) {
@@ -213,6 +224,12 @@ async fn a_refund_that_a_chargeback_has_paid_is_not_paid_otherwise() {
     dates.refund(order).await;
     dates.charge_back().await;
     let refused = refund(server, olga, order, json!({"paid_otherwise": true})).await;
+    refused.refused(409, "PAYMENT_DISPUTED");
+
+    // The return of a second payment has not failed, so there is still nothing to pay.
+    capture_late(server, order).await;
+    let close = json!({"paid_otherwise": true, "despite_dispute": true});
+    let refused = refund(server, olga, order, close).await;
     refused.refused(409, "PAYMENT_DISPUTED");
 }
 

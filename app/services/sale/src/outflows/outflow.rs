@@ -249,9 +249,9 @@ pub(super) fn open_exits(ledger: &Ledger, id: OrderId) -> Vec<Exit> {
 fn has_nothing_by_hand(ledger: &Ledger, id: OrderId) -> bool {
     let order = ledger.order(id).filter(|it| it.was_paid());
     let money = order.map(|it| ledger.money_of(it));
-    let mut unclaimed = PaymentKind::Unclaimed.numbers();
+    let mut unclaimed = PaymentKind::Unclaimed.numbers().filter_map(|it| ledger.attempt(id, it));
     money.is_some_and(|it| [it.owed, it.stuck, it.paid_out] == [Money::ZERO; 3])
-        && unclaimed.all(|number| ledger.attempt(id, number).is_none())
+        && !unclaimed.any(|it| matches!(it.state, AttemptState::RefundFailed | AttemptState::ReturnedOtherwise))
 }
 
 /// Whether an order has a payment that has bought nothing, and whose return is open at a replaced account. That account
