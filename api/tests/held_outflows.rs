@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use ledger::payments::{AttemptState, PaymentResult, PaymentStep};
+use ledger::payments::{AttemptState, PaymentKind, PaymentResult, PaymentStep};
 use ledger::version::REFUND_FACTS;
 use ledger::{Command, OrderId};
 use serde_json::{Value, json};
@@ -194,6 +194,43 @@ async fn the_return_of_an_unused_payment_at_a_replaced_account_is_held() {
         let closed = server.backend.read_ledger(order.home(), first);
         assert_eq!(closed, Some(AttemptState::ReturnedOtherwise));
     }
+}
+
+#[tokio::test]
+async fn the_failed_return_of_a_second_payment_at_a_replaced_account_is_closed_with_a_confirmation() {
+    let dates = Dates::new(TestServer::start().await).await;
+    let (server, olga, id) = (&dates.server, &dates.olga, &dates.order);
+    // The worker gets no answers, so the test records them.
+    *server.gateway.down.lock().expect("no panics") = true;
+    let order = capture_late(server, id).await;
+    let attempt = PaymentKind::Unclaimed.first_number();
+    let refusal = |reason: &str| PaymentResult::Refused { reason: reason.into() };
+    let cancellation = Command::RecordPayment {
+        order,
+        step: PaymentStep::Cancel,
+        attempt,
+        opened_s: None,
+        result: refusal("captured"),
+    };
+    record(server, order, cancellation).await;
+    let failure = Command::AbandonRefund {
+        order,
+        attempt,
+        opened_s: 0,
+        failures: 0,
+        reason: payments::ACCOUNT_REPLACED.to_owned(),
+    };
+    record(server, order, failure).await;
+    *server.gateway.down.lock().expect("no panics") = false;
+
+    let mut close = json!({"paid_otherwise": true});
+    let refused = refund(server, olga, id, close.clone()).await;
+    assert_eq!(refused.refused(409, "PAYMENT_DISPUTED")["hold"], "unknown_refund");
+    close["despite_dispute"] = json!(true);
+    refund(server, olga, id, close).await.expect(202);
+    let second = |ledger: &ledger::Ledger| ledger.attempt(order, attempt).map(|it| it.state);
+    let closed = server.backend.read_ledger(order.home(), second);
+    assert_eq!(closed, Some(AttemptState::ReturnedOtherwise));
 }
 
 #[tokio::test]

@@ -303,11 +303,15 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// All payments of an order with their parts, including the payments of an order that was never completed.
+    /// All payments of an order with their parts, including the payments of an order that was never completed. From
+    /// cluster version 8 on, this includes the unclaimed payments under its id.
     fn refundable_attempts(&self, id: OrderId) -> Vec<(AttemptKey, &Attempt)> {
         let order = self.orders.get(&id);
         let surcharges = order.map(|order| self.payments.surcharges(order));
+        let unclaimed = (self.version >= version::REFUND_FACTS).then(|| PaymentKind::Unclaimed.numbers());
+        let unclaimed = unclaimed.into_iter().flatten();
         let keys = keys_of_order(id).chain(surcharges.into_iter().flatten());
+        let keys = keys.chain(unclaimed.map(|attempt| AttemptKey { order: id, attempt }));
         keys.filter_map(|key| Some((key, self.payments.get(key)?))).collect()
     }
 

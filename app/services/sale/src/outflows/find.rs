@@ -57,7 +57,7 @@ pub(super) async fn holds(context: &Context, id: OrderId, exits: &[Exit]) -> Res
             add(HoldReason::UnsettledRefund, id);
         }
     }
-    // The order can be closed.
+    // This also applies to a closed order, which `own` lacks.
     if is_wanted(HoldReason::UnknownRefund) && context.read(id.home(), |ledger, _| has_unknown_return(ledger, id))? {
         add(HoldReason::UnknownRefund, id);
     }

@@ -8,7 +8,7 @@ use ledger::command::{ExchangeTickets, MoveTickets, MovedPrice, OfficeRefund, Pa
 use ledger::credit::Credit;
 use ledger::journal::{Posting, Totals};
 use ledger::office::OfficeWay;
-use ledger::payments::{AttemptState, PaymentKind};
+use ledger::payments::{Attempt, AttemptState, PaymentKind};
 use ledger::{BuyerId, Command, Ledger, Money, OrderId, Rejection, TicketId};
 use payments::ACCOUNT_REPLACED;
 use serde_json::json;
@@ -165,8 +165,8 @@ impl Outflow {
                 };
                 exits.push(Exit::Claim);
                 exits.extend(open_exits(ledger, id).into_iter().map(by_hand));
-                // The books lack this money if the order was never paid.
-                exits.extend(has_unknown_return(ledger, id).then_some(Exit::Online));
+                // The books lack an unclaimed payment, and all payments of an order that was never paid.
+                exits.extend(open_returns(ledger, id).map(|_| Exit::Online));
             }
             Self::Return { tickets, credit, .. } => {
                 // A replica that lacks the order cannot tell that the request is a repetition.
@@ -254,15 +254,20 @@ fn has_nothing_by_hand(ledger: &Ledger, id: OrderId) -> bool {
         && !unclaimed.any(|it| matches!(it.state, AttemptState::RefundFailed | AttemptState::ReturnedOtherwise))
 }
 
-/// Whether an order has a payment that has bought nothing, and whose return is open at a replaced account. That account
-/// may have returned it. The ledger stores refunds only for the payment of the sale, so the failure reason decides.
-pub(super) fn has_unknown_return(ledger: &Ledger, id: OrderId) -> bool {
+/// An order's online payments that have bought nothing, and whose return is open.
+fn open_returns(ledger: &Ledger, id: OrderId) -> impl Iterator<Item = &Attempt> {
     use AttemptState::{Owed, RefundFailed, Refunding};
-    let numbers = PaymentKind::Checkout.numbers();
-    numbers.filter_map(|number| ledger.attempt(id, number)).any(|attempt| {
-        let reason = attempt.rare.refund().map(|it| it.reason.as_str());
-        matches!(attempt.state, Owed | RefundFailed | Refunding) && reason == Some(ACCOUNT_REPLACED)
-    })
+    let numbers = PaymentKind::Checkout.numbers().chain(PaymentKind::Unclaimed.numbers());
+    let attempts = numbers.filter_map(move |number| ledger.attempt(id, number));
+    let open = attempts.filter(|it| it.is_online() && matches!(it.state, Owed | RefundFailed | Refunding));
+    open.filter(move |it| !ledger.was_paid_with(id, &it.reference))
+}
+
+/// Whether one of the [`open_returns`] is at a replaced account, which may have returned the payment. The ledger stores
+/// refunds only for the payment of the sale, so the failure reason decides.
+pub(super) fn has_unknown_return(ledger: &Ledger, id: OrderId) -> bool {
+    let mut refunds = open_returns(ledger, id).filter_map(|it| it.rare.refund());
+    refunds.any(|it| it.reason.as_str() == ACCOUNT_REPLACED)
 }
 
 fn debts(ledger: &Ledger, id: OrderId) -> Vec<Exit> {
