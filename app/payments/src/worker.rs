@@ -140,7 +140,7 @@ pub(crate) struct Worker<'a> {
     pub(crate) shard: ShardId,
     pub(crate) cluster: &'a str,
     pub(crate) restored: bool,
-    /// Whether the call is a refund at an account that [has replaced](Accounts::has_replaced) another one.
+    /// Whether the call returns money at an account that [has replaced](Accounts::has_replaced) another one.
     pub(crate) has_replaced: bool,
     /// Whether the ledgers have all refunds of the account with this name. They may not after a restore or a repair.
     pub(crate) is_reconciled: &'a (dyn Fn(&str) -> bool + Sync),
@@ -176,7 +176,8 @@ impl Worker<'_> {
         };
         let account = accounts.fallback_of(own).filter(|_| is_misled);
         let gateway = &*account.unwrap_or(own).gateway;
-        let has_replaced = due.step == PaymentStep::Refund && accounts.has_replaced(name);
+        let is_return = due.step == PaymentStep::Refund || PaymentKind::of(due.attempt) == PaymentKind::Unclaimed;
+        let has_replaced = is_return && accounts.has_replaced(name);
         let worker = Worker {
             gateway,
             has_replaced,
@@ -454,8 +455,14 @@ impl Worker<'_> {
         if unsure || (due.step != PaymentStep::Authorize && due.reference.is_empty()) {
             match self.look_up(due, &call).await {
                 LookUp::Unknown => return GatewayAnswer::Unknown,
-                // The refund below is refused.
-                LookUp::Absent if self.has_replaced && due.reference.has_payment_id() => {}
+                // The former account may have captured the payment. A refused cancellation leads to a refund, and the
+                // refund below is refused too, so that staff see it.
+                LookUp::Absent if self.has_replaced && due.reference.has_payment_id() => {
+                    if due.step == PaymentStep::Cancel {
+                        let reason = crate::ACCOUNT_REPLACED.to_owned();
+                        return GatewayAnswer::Refused { reason };
+                    }
+                }
                 LookUp::Absent => {
                     probes::reached(probes::Mark::PaymentUnknownToProvider);
                     if let Some(answer) = result_without_payment(due.step, has_expired) {

@@ -9,6 +9,7 @@ use futures::future::ready;
 use ledger::command::{CloseReason, LegWant, OpenOrder, Want};
 use ledger::events::{EventPlan, Sale};
 use ledger::outcome::OrderPhase;
+use ledger::payments::{AttemptState, PaymentKind, PaymentResult, PaymentStep};
 use ledger::seat_list::SeatList;
 use ledger::{
     BuyerId, Command, EventId, Ledger, Money, OrderId, SeatNo, SectionNo, ShardId, Stamp, Timestamp, examples, version,
@@ -56,6 +57,7 @@ pub(super) struct Case {
     /// A copy of the ledger from just after the payment began. Scenarios that simulate a restore use it as the backup.
     backup: Ledger,
     is_restored: bool,
+    has_replaced: bool,
     crash: Crash,
 }
 
@@ -138,6 +140,7 @@ impl Case {
             }),
             backup: ledger,
             is_restored: false,
+            has_replaced: false,
             crash,
         }
     }
@@ -173,7 +176,7 @@ impl Case {
             shard: SHARD,
             cluster: CLUSTER,
             restored: self.is_restored,
-            has_replaced: false,
+            has_replaced: self.has_replaced,
             is_reconciled: &|_| true,
             find_payer: &|id, _| crate::Payer {
                 id,
@@ -400,5 +403,29 @@ impl Case {
             (0..2).for_each(|_| again.round());
         }
         again.end()
+    }
+}
+
+#[test]
+fn an_absent_second_payment_counts_as_cancelled_unless_the_account_was_replaced() {
+    for (has_replaced, expected) in [(false, AttemptState::Cancelled), (true, AttemptState::RefundFailed)] {
+        let mut case = Case::new(&[], Kind::Stripe, Crash::None, false);
+        case.play(&[]);
+        case.has_replaced = has_replaced;
+        let reference = "pi_former".into();
+        let second = Command::RecordPayment {
+            order: order(),
+            step: PaymentStep::Capture,
+            attempt: 1,
+            opened_s: None,
+            result: PaymentResult::Done { reference },
+        };
+        case.backend.apply(&second).expect("a second payment");
+        // The cancellation, and then the refund.
+        case.work(1);
+        case.work(1);
+        let number = PaymentKind::Unclaimed.first_number();
+        let state = case.read(|ledger| ledger.attempt(order(), number).map(|it| it.state));
+        assert_eq!(state, Some(expected));
     }
 }
