@@ -280,7 +280,12 @@ impl Ledger {
         let attempts = self.refundable_attempts(id);
         let is_failed = |it: &Attempt| it.has_refund_failed() || it.state == AttemptState::Owed;
         let failed = attempts.iter().filter(|(_, attempt)| is_failed(attempt));
-        let failed: Vec<AttemptKey> = failed.map(|(key, _)| *key).collect();
+        let mut failed: Vec<AttemptKey> = failed.map(|(key, _)| *key).collect();
+        // The amount of an unclaimed payment is in no sum that staff see, so its return takes a command of its own.
+        let is_own = |key: &AttemptKey| key.kind() != PaymentKind::Unclaimed;
+        if failed.iter().any(is_own) {
+            failed.retain(is_own);
+        }
         let was_settled = attempts.iter().any(|(_, attempt)| {
             let payer = attempt.rare.refund().and_then(|refund| refund.paid_by);
             attempt.state == AttemptState::ReturnedOtherwise && payer != Some(Account::Exchanges)
