@@ -48,8 +48,11 @@ impl Hold {
         match self {
             Self::RefundFailed => {
                 let paused = ledger.all_paused_refunds();
-                let failed = paused
-                    .filter(|(_, key, refund)| refund.has_refund_failed() && ledger.refund_failures(key.order) > 1);
+                let failed = paused.filter(|(_, key, refund)| {
+                    // The order's total lacks the failures of an unclaimed payment.
+                    let is_repeated = refund.rare.refund().is_some_and(|it| it.failures > 1);
+                    refund.has_refund_failed() && (is_repeated || ledger.refund_failures(key.order) > 1)
+                });
                 failed.map(|(_, key, _)| key.order).take(COUNTED_MAX).collect()
             }
             Self::Owed => {
@@ -115,4 +118,69 @@ fn find(context: &Context, makes_calls: bool) -> Result<Option<String>, api_type
     });
     let parts: Vec<String> = parts.collect();
     Ok((!parts.is_empty()).then(|| parts.join("; ")))
+}
+
+#[cfg(test)]
+mod tests {
+    use ledger::command::{LegWant, OpenOrder, Want};
+    use ledger::payments::{PaymentKind, PaymentResult, PaymentStep};
+    use ledger::seat_list::SeatList;
+    use ledger::{BuyerId, Command, EventId, Money, SeatNo, SectionNo, ShardId, SourceId, Stamp, examples, version};
+
+    use super::{Hold, Ledger, OrderId, Timestamp};
+
+    #[test]
+    fn the_return_of_an_unclaimed_payment_counts_from_its_second_failure() {
+        let (shard, event, version) = (ShardId(1), EventId(1), version::NEWEST);
+        let (order, unclaimed) = (OrderId::new(shard, 5), PaymentKind::Unclaimed.first_number());
+        let sections = vec![examples::section(shard, examples::seated(1, 2), Money(100))];
+        let want = Want::Seats {
+            section: SectionNo(0),
+            seats: SeatList::new(&[SeatNo(0)]).expect("one seat"),
+        };
+        let open = OpenOrder {
+            order,
+            event,
+            buyer: BuyerId(9),
+            pass: None,
+            legs: vec![LegWant { shard, want }],
+            instead_of: None,
+            voucher: None,
+            office: None,
+            source: SourceId::NONE,
+        };
+        let answer = |step, attempt, result| Command::RecordPayment {
+            order,
+            step,
+            attempt,
+            opened_s: None,
+            result,
+        };
+        let refusal = || PaymentResult::Refused { reason: "no".into() };
+        let failure = |failures| Command::RecordRefund {
+            order,
+            attempt: unclaimed,
+            opened_s: 0,
+            failures,
+            result: refusal(),
+        };
+        let reference = "pay_late".into();
+        let first = vec![
+            Command::SetVersion { version },
+            Command::InstallEvent(Box::new(examples::event(event, sections))),
+            Command::OpenOrder(Box::new(open)),
+            answer(PaymentStep::Capture, 1, PaymentResult::Done { reference }),
+            answer(PaymentStep::Cancel, unclaimed, refusal()),
+            failure(0),
+        ];
+        let second = vec![Command::Tick, failure(1)];
+        let mut ledger = Ledger::new(shard);
+        for (ms, commands, expected) in [(1_000_000, first, vec![]), (1_061_000, second, vec![order])] {
+            let (at, entropy) = (Timestamp(ms), [7; 32]);
+            for command in commands {
+                ledger.apply(Stamp { at, entropy }, &command).expect("a valid command");
+            }
+            assert_eq!(Hold::RefundFailed.orders(&ledger, at), expected);
+        }
+    }
 }
