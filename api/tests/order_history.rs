@@ -224,6 +224,49 @@ async fn the_email_waits_for_the_move_that_a_payment_has_left_out() {
 }
 
 #[tokio::test]
+async fn a_ticket_that_has_come_back_to_the_buyer_stays_after_changes_of_seats() {
+    let server = TestServer::start().await;
+    let (context, olga) = (&server.context, server.token("olga", "organizer").await);
+    let event = event_of(&server, "olga").await;
+    let order = sold(&server, &olga, &event).await;
+    let (path, address) = (format!("{ORDERS}/{order}/mail-address"), "ben@example.org");
+    server
+        .patch(&path, &olga, json!({ "email": address }))
+        .await
+        .expect(200);
+    let id = catalogue::text::parse_order(&order).expect("an id");
+    let stored = || {
+        let order = server.backend.read_ledger(id.home(), |it| it.order(id).cloned());
+        order.expect("the order")
+    };
+    let last = || stored().tickets().last().expect("a ticket");
+    let holder = |ticket: ledger::TicketId| {
+        let known = server
+            .backend
+            .read_ledger(ticket.shard(), |it| it.tickets().get(ticket));
+        known.expect("a ticket").buyer
+    };
+    let (tickets, from, to) = (vec![last()], holder(last()), stored().buyer);
+    assert_ne!(from, to);
+    let command = ledger::command::Command::GiveTickets { tickets, from, to };
+    let given = context
+        .backend
+        .propose(last().shard(), command, context.config.limits.deadline);
+    assert!(given.await.expect("it is committed").outcome.is_ok());
+
+    for seat in ["A-2-1", "A-2-2"] {
+        let ticket = catalogue::text::id(last().0);
+        let moved = json!({"tickets": [{"ticket_id": ticket, "seat_id": seat}]});
+        server
+            .post(&format!("{ORDERS}/{order}/move"), &olga, moved)
+            .await
+            .expect(200);
+        finish_moves(context).await;
+        assert_eq!(holder(last()), to, "in {seat}");
+    }
+}
+
+#[tokio::test]
 async fn an_order_that_an_earlier_release_has_corrected_keeps_its_codes() {
     let server = TestServer::start().await;
     let (context, olga) = (&server.context, server.token("olga", "organizer").await);

@@ -35,7 +35,7 @@ pub enum HolderNews {
     Lost(Vec<u8>),
 }
 
-fn ticket_at(order: &Order, place: u8) -> Option<TicketId> {
+pub(crate) fn ticket_at(order: &Order, place: u8) -> Option<TicketId> {
     let (leg, at) = order.seat_at(place)?;
     order.leg_tickets(leg).get(usize::from(at)).copied()
 }

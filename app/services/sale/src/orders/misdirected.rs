@@ -17,6 +17,7 @@ use people::address::Address;
 use super::held_tickets::holder_and_revision;
 use super::recipient::{FirstValid, sealed_mail_to, stored_mail_to};
 use super::reservation::is_by_clerk;
+use crate::mails::holders::ticket_at;
 
 pub type TicketsByHolder = BTreeMap<BuyerId, Vec<TicketId>>;
 
@@ -66,16 +67,38 @@ pub fn misdirected_tickets(context: &Context, order: &Order) -> Result<TicketsBy
     };
     let to = rightful_holder(context, order, Address::parse(&entered.email).as_ref());
     for (holder, tickets) in unused_by_holder(context, order)? {
-        // A ticket from after the correction is issued to the buyer. With a later code it has come back by a transfer.
-        let first_if_new = u16::from(holder == order.buyer && holder != to);
         for ticket in tickets {
-            let first = first_valid.get(&key(ticket)).copied().unwrap_or(first_if_new);
-            if holder_and_revision(context, order, ticket)?.1 < first {
+            // A ticket from after the correction is issued to the buyer.
+            let is_suspect = first_valid.contains_key(&key(ticket)) || holder == order.buyer && holder != to;
+            if is_suspect && lacks_valid_code(context, order, &first_valid, ticket)? {
                 misdirected.entry(holder).or_default().push(ticket);
             }
         }
     }
     Ok(misdirected)
+}
+
+/// Whether a ticket's code is older than its first valid one. After a change of seats, a ticket starts with revision 0
+/// again, so the tickets that it replaces show whether it has come back to the buyer by a transfer.
+fn lacks_valid_code(
+    context: &Context,
+    order: &Order,
+    first_valid: &FirstValid,
+    mut ticket: TicketId,
+) -> Result<bool, Problem> {
+    loop {
+        let revision = context.read(ticket.shard(), |ledger, _| ledger.tickets().revision(ticket))?;
+        if let Some(first) = first_valid.get(&key(ticket)) {
+            return Ok(revision < *first);
+        }
+        let place = order.place_of(ticket).map(|(leg, at)| order.place(leg, at));
+        let mut pairs = order.moves().iter().flat_map(|moved| moved.pairs());
+        let replaced = pairs.find(|(_, to)| Some(*to) == place);
+        match replaced.and_then(|(from, _)| ticket_at(order, from)) {
+            Some(earlier) if revision == 0 => ticket = earlier,
+            _ => return Ok(revision == 0),
+        }
+    }
 }
 
 /// The tickets of a paid order that have admitted no visitor.
