@@ -37,6 +37,9 @@ use super::new_codes::{commit, renew};
 
 const PASS_INTERVAL: Duration = Duration::from_secs(2);
 
+/// Extends the interval, so that the job needs a small share of one core however many orders it decrypts and compares.
+const PAUSE_PER_ORDER: Duration = Duration::from_millis(1);
+
 /// Takes the tickets away from the order's present address, before it is replaced by `next`, or by the buyer's own.
 /// Returns whether codes have changed. The people's store has to have caught up.
 pub(super) async fn move_tickets(
@@ -100,24 +103,27 @@ pub(crate) async fn follow(context: &Context, record: &EventRecord, order: Order
 pub fn run_moves(context: Context) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         loop {
-            finish_moves(&context).await;
-            tokio::time::sleep(PASS_INTERVAL).await;
+            let orders = finish_moves(&context).await;
+            tokio::time::sleep(PASS_INTERVAL + PAUSE_PER_ORDER * orders as u32).await;
         }
     })
 }
 
-/// One pass over the corrected orders. The next one repeats what has failed.
-pub fn finish_moves(context: &Context) -> BoxFuture<'_, ()> {
+/// One pass over the corrected orders. Returns their number. The next pass repeats what has failed.
+pub fn finish_moves(context: &Context) -> BoxFuture<'_, usize> {
     Box::pin(async move {
-        for ((_, order), ..) in sealed_records(context).await {
+        let records = sealed_records(context).await;
+        for &((_, order), ..) in &records {
             match finish_move(context, order).await {
-                Ok(()) => tokio::task::yield_now().await,
+                Ok(()) => {}
                 Err(problem) if problem.code().is_temporary() => {
                     tracing::debug!(%order, ?problem, "tickets move to their corrected address later");
                 }
                 Err(problem) => tracing::warn!(%order, ?problem, "tickets cannot move to their corrected address"),
             }
+            tokio::task::yield_now().await;
         }
+        records.len()
     })
 }
 
