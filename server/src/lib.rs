@@ -43,7 +43,8 @@ mod google_wallet;
 #[cfg(not(madsim))]
 mod http_server;
 mod incident_reports;
-pub mod leader_tasks;
+// Private, so that a task which `run` does not start is reported as dead code.
+mod leader_tasks;
 pub mod ledgers;
 #[cfg(not(madsim))]
 mod listeners;
