@@ -163,17 +163,20 @@ impl Ledger {
         let mut failed: Money = bounces.map(|it| it.amount).sum();
         let sum = |states| self.sum_of_parts(order, states);
         let withdrawn = self.credit_withdrawn_for_reversals(order);
-        // Only an order that bears the loss freezes its credit.
-        let kept = if failed.is_positive() || self.version >= version::REFUND_FACTS {
-            sum(&[Kept]).saturating_sub(withdrawn)
+        // A dispute is set against a refund in progress only if that refund fails.
+        let refunding = sum(&[Refunding, RefundAccepted]) + sum(&AttemptState::UNPAID) - self.open_claims(order);
+        // Only an order that bears the loss freezes its credit, so all credit precedes such a refund.
+        let (other, refunding) = if self.version >= version::REFUND_FACTS {
+            (sum(&[Kept]).saturating_sub(withdrawn), refunding)
+        } else if failed.is_positive() {
+            (refunding + sum(&[Kept]), Money::ZERO)
         } else {
-            Money::ZERO
+            (refunding, Money::ZERO)
         };
         let own_left = OwnMoney {
             owed: self.open_claims(order),
             held: sum(&[Captured]),
-            // A dispute is set against a refund in progress only if that refund fails.
-            other: sum(&[Refunding, RefundAccepted]) + sum(&AttemptState::UNPAID) - self.open_claims(order) + kept,
+            other,
         };
         let undisputed = self.undisputed_money(order);
         let own_covering = OwnMoney {
@@ -182,9 +185,9 @@ impl Ledger {
             other: Money::ZERO,
         };
         let disputed = self.disputed_amount(order.id).saturating_sub(withdrawn);
-        let (own_kept, kept) = Share::divide(disputed, own_covering, &covering);
+        let (own_kept, kept) = Share::divide(disputed, own_covering, Money::ZERO, &covering);
         let uncovered = disputed - own_kept.total() - kept.iter().sum::<Money>();
-        let (_, added) = Share::divide(uncovered, own_left, &left);
+        let (_, added) = Share::divide(uncovered, own_left, refunding, &left);
         let amounts = kept.into_iter().zip(added).map(|(kept, added)| kept + added);
         let loss = |(amount, link): (Money, &ExchangeLink)| {
             let mut loss = link.loss;

@@ -358,7 +358,7 @@ impl Ledger {
             held: self.payments.kept(paid),
             other: self.sum_of_parts(order, &[AttemptState::Kept]),
         };
-        let (own, of_exchanges) = Share::divide(amount, own, &self.shares(order, carried, true));
+        let (own, of_exchanges) = Share::divide(amount, own, Money::ZERO, &self.shares(order, carried, true));
         let mut beyond = amount - own.total() - of_exchanges.iter().sum::<Money>();
         let OwnMoney {
             owed: mut for_debts,

@@ -70,11 +70,16 @@ impl Share {
     /// 1. money that is owed to the buyer;
     /// 2. money that pays for tickets;
     /// 3. `own.other`, and money of the shares that has become store credit;
-    /// 4. the rest of the shares.
+    /// 4. the order's refunds in progress (`refunding`), and the rest of the shares.
     ///
     /// Example: the order owes 10 and has 20 for tickets; one share owes 5 and has 50 for tickets. A loss of 70 takes
     /// 10, 5, 20 and 35 in this sequence, so the order bears 30 and the share 40.
-    pub(crate) fn divide(mut amount: Money, own: OwnMoney, shares: &[Self]) -> (OwnMoney, Vec<Money>) {
+    pub(crate) fn divide(
+        mut amount: Money,
+        own: OwnMoney,
+        refunding: Money,
+        shares: &[Self],
+    ) -> (OwnMoney, Vec<Money>) {
         let mut take = |available: Money| {
             let taken = available.min(amount);
             amount -= taken;
@@ -92,7 +97,25 @@ impl Share {
         let owed = step(own.owed, |share| share.owed);
         let held = step(own.held, |share| share.held);
         let other = step(own.other, |share| share.credited);
-        step(Money::ZERO, |share| share.rest);
+        step(refunding, |share| share.rest);
         (OwnMoney { owed, held, other }, of_shares)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_loss_takes_a_refund_in_progress_after_credit_and_before_the_rest() {
+        let share = Share {
+            credited: Money(30),
+            rest: Money(20),
+            ..Share::default()
+        };
+        for (loss, carried) in [(20, 20), (80, 30), (90, 40)] {
+            let (_, taken) = Share::divide(Money(loss), OwnMoney::default(), Money(50), &[share]);
+            assert_eq!(taken, [Money(carried)], "{loss}");
+        }
     }
 }
