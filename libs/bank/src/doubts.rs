@@ -88,7 +88,12 @@ pub(crate) fn possible_marks(layout: &Layout, reader: &Reader<'_>) -> BTreeSet<S
     let is_word = |cell: &str| {
         cell.chars().count() <= MARK_CHARS_MAX && !cell.contains(|it: char| it.is_ascii_digit() || it == ' ')
     };
-    for at in (0..layout.headings.len()).filter(|at| !reader.header.is_read(*at)) {
+    // Many BICs look like words, and each payer's bank has another one.
+    let has_bics = |at: usize| {
+        let mut words = layout.headings[at].split(|it: char| !it.is_alphabetic());
+        words.any(|it| is_listed("bic swift", &it.to_lowercase()))
+    };
+    for at in (0..layout.headings.len()).filter(|at| !reader.header.is_read(*at) && !has_bics(*at)) {
         let cells = rows.iter().map(|(row, _)| row.text(at));
         let cells = cells.filter(|it| !it.is_empty());
         if cells.clone().all(is_word) {

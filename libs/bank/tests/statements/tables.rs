@@ -425,3 +425,15 @@ fn small_and_wide_tables_stop_asking_about_free_text_but_show_a_new_mark() {
     let samples = file.overview(as_stored(&mapping)).samples;
     assert!(samples.iter().any(|it| it.cells[1] == debit));
 }
+
+#[test]
+fn files_without_a_debit_stop_asking_about_the_banks_of_payers() {
+    let table = |bics: &[&str]| {
+        let lines: String = bics.iter().map(|it| format!("\n12.03.27;REF;{it};7,00")).collect();
+        open(&format!("Buchungstag;Verwendungszweck;BIC (SWIFT-Code);Betrag{lines}"))
+    };
+    let first = table(&["COBADEFFXXX", "INGDDEFFXXX", "PBNKDEFFXXX", "GENODEF1S04"]);
+    let mut mapping = first.overview(Reading::default()).mapping;
+    first.confirm(&mut mapping);
+    assert!(table(&["DEUTDEDBBER"]).read(as_stored(&mapping)).is_ok());
+}
