@@ -144,6 +144,10 @@ async fn a_request_changes_nothing_before_its_audit_record_is_written() {
         .refused(504, "OUTCOME_UNKNOWN");
     let history = office.get(&order, "history").await.expect(200);
     assert!(!history.to_string().contains("reservation_changed"), "{history}");
+    let path = format!("{ORDERS}/{}", id(&order));
+    server.delete(&path, olga).await.expect(200);
+    let history = office.get(&order, "history").await.expect(200);
+    assert!(!history.to_string().contains("reservation_changed"), "{history}");
 }
 
 in_both_placements!(a_class_changes_and_keeps_its_number_names_and_notes);
@@ -199,6 +203,8 @@ async fn a_class_changes_and_keeps_its_number_names_and_notes(placement: Placeme
 
     let stale = office.post(&first, "reservation", json!({"tickets": class(1)})).await;
     assert_eq!(stale.error(), "ORDER_OVER");
+    let replaced = office.get(&first, "history").await.expect(200);
+    assert_eq!(replaced.to_string().matches("reservation_changed").count(), 1);
     office.post(&order, "pay", json!({"method": "free"})).await.expect(200);
     let paid = office.read(format!("orders/{}", id(&order))).await;
     assert_eq!(paid["price"]["amount"], 0);

@@ -4,11 +4,13 @@ use api_types::problem::Problem;
 use base::Context;
 use base::auth::audit::{self, AuditRecords};
 use catalogue::{Actor, AuditRecord, text};
+use ledger::command::CloseReason;
 use ledger::orders::Order;
 use ledger::{BuyerId, Timestamp};
 use people::OrderFile;
 use sale::orders::FoundOrder;
 use sale::orders::contact::{Contact, contact};
+use sale::orders::find::read_local;
 
 use super::entry::Entries;
 use crate::office::order_file::open_note;
@@ -77,14 +79,19 @@ async fn with_replaced(context: &Context, found: &FoundOrder) -> (Vec<AuditRecor
     for _ in 0..=REPLACED_MAX {
         let AuditRecords { mut records, failure } = audit::audit_records(context, order.0, None).await;
         is_complete &= failure.is_none();
-        // A change is recorded before it is tried. Only the last one can have ended the order, and for a replaced
-        // order that one is among its successor's records.
+        // A change is recorded before it is tried. For the replaced orders, the one that was made is among the
+        // successor's records.
         let from = format!("{} into ", text::id(order.0));
         let is_tried =
             |it: &mut AuditRecord| it.entry.action == "reservation.change" && it.entry.about.starts_with(&from);
         let tried = Vec::from_iter(records.extract_if(.., is_tried));
         if order == found.id() && matches!(found, FoundOrder::Closed(_)) {
-            all.extend(tried.into_iter().next_back());
+            for change in tried {
+                match was_opened(context, &change.entry.about[from.len()..]) {
+                    Ok(is_made) => all.extend(is_made.then_some(change)),
+                    Err(_) => is_complete = false,
+                }
+            }
         }
         let into = format!(" into {}", text::id(order.0));
         let mut changes = records.iter().filter(|it| it.entry.action == "reservation.change");
@@ -96,6 +103,15 @@ async fn with_replaced(context: &Context, found: &FoundOrder) -> (Vec<AuditRecor
     all.sort_by_key(|record| record.number);
     all.dedup_by_key(|record| record.number);
     (all, is_complete)
+}
+
+/// Whether the ledger has the order with this id, and has not refused it.
+fn was_opened(context: &Context, id: &str) -> Result<bool, Problem> {
+    let Some(id) = text::parse_order(id) else {
+        return Ok(false);
+    };
+    let (found, _) = read_local(context, id)?;
+    Ok(found.is_some_and(|it| !matches!(it, FoundOrder::Closed(closed) if closed.why == CloseReason::Refused)))
 }
 
 /// The person or the key behind a record.
