@@ -115,6 +115,38 @@ async fn a_received_ticket_moves_within_a_full_mailbox_and_makes_no_room() {
     }
 }
 
+/// The mailbox's home has the first section, so the extra is in another shard at least once.
+#[tokio::test]
+async fn an_extra_of_a_full_mailbox_makes_no_room_for_a_ticket() {
+    for (own, other) in [("A", "C"), ("C", "A")] {
+        let server = TestServer::start().await;
+        let event = server.event(|event| {
+            (event["max_per_order"], event["max_per_buyer"]) = (json!(4), json!(4));
+            event["areas"] = json!([{"name": "Parking", "kind": "extra", "capacity": 20, "tiers": [{"price": 500}]}]);
+        });
+        let event = event.await;
+        let [first, second, ben] = accounts(&server, ["ann+1", "ann+2", "ben"]).await;
+        let full = server.reserve(&event, &first, best_in(own, 4)).await;
+        server.pay(&full, &first).await.tickets();
+        let parking = json!({"general_admission": [{"section": "Parking", "count": 1}]});
+        let mut offered = Vec::new();
+        for (from, wanted) in [(&first, parking), (&ben, json!(best_in(other, 1)))] {
+            let order = server.reserve(&event, from, wanted).await;
+            let tickets = server.pay(&order, from).await.tickets();
+            let offer = json!({"ticket_ids": tickets, "email": "ann+2@example.org"});
+            server.post("/api/v1/ticket-offers", from, offer).await.expect(204);
+            offered.push(json!({"ticket_id": tickets[0]}));
+        }
+        let accept = async |tickets: &[Value]| {
+            while server.backend.deliver() {}
+            let accepted = json!({"tickets": tickets});
+            server.post("/api/v1/ticket-offers/accept", &second, accepted).await
+        };
+        accept(&offered).await.refused(403, "ALLOWANCE_EXCEEDED");
+        accept(&offered[..1]).await.expect(204);
+    }
+}
+
 #[tokio::test]
 async fn an_event_from_before_the_upgrade_counts_accounts() {
     let server = Placement::OneShard.server_at(catalogue::version::PREVIOUS).await;
