@@ -5,6 +5,8 @@
 
 use axum::body::Body;
 use bytes::Bytes;
+use catalogue::CatalogueCommand;
+use catalogue::archive::ArchiveCommand;
 use catalogue::backend::read_catalogue;
 use catalogue::version::{DOCUMENTS_FIXED, NEWEST};
 use proptest::prelude::*;
@@ -466,6 +468,22 @@ async fn a_new_name_of_the_house_reaches_only_further_receipts() {
         let further = sale::receipts::facts::of_invoice(&record, record.plan.rules.invoice_facts);
         assert_eq!(further.expect("the present details").seller, seller);
     }
+}
+
+#[tokio::test]
+async fn saving_a_house_leaves_events_alone_that_have_its_name_or_are_being_archived() {
+    let theatre = Theatre::new(TestServer::start().await, json!({"rates": []})).await;
+    let event = catalogue::text::parse_event(&theatre.event).expect("an id");
+    let record = || theatre.server.state.event(event).expect("it is in memory");
+    let before = record();
+    let same_name = json!({"face": {"name": "Old Theatre", "colour": "#1b5e7a"}});
+    theatre.apply(&Change::House(same_name)).await;
+    assert_eq!(record(), before);
+
+    let begin = CatalogueCommand::Archive(ArchiveCommand::Begin { event });
+    crate::access::commit(&theatre.server, 1, begin).await;
+    let new_name = json!({"face": {"name": "New Stage"}});
+    theatre.apply(&Change::House(new_name)).await;
 }
 
 #[tokio::test]

@@ -3,6 +3,8 @@
 use api_types::problem::Problem;
 use base::Context;
 use base::auth::AuditContext;
+use catalogue::archive::ArchiveStatus;
+use catalogue::backend::read_catalogue;
 use catalogue::{CatalogueCommand, EventRecord, text};
 use futures::future::try_join_all;
 use ledger::EventId;
@@ -37,6 +39,7 @@ fn is_outdated(context: &Context, record: &EventRecord) -> bool {
         && details.shop_name != context.seller_of_house(record.organizer)
         && details.is_changeable(context.backend.now())
         && details.invoiced_before.len() < usize::from(u8::MAX)
+        && read_catalogue(&*context.backend, |it| it.archive().status(record.plan.event)) == ArchiveStatus::Live
 }
 
 async fn renew(context: &Context, audit: &AuditContext, event: EventId) -> Result<u64, Problem> {
