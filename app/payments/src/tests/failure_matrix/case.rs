@@ -386,6 +386,7 @@ impl Case {
             }),
             backup: self.backup.clone(),
             is_restored: self.is_restored,
+            has_replaced: self.has_replaced,
             crash: Crash::None,
         };
         let reports = self.backend.provider.lock().all_reports.clone();
