@@ -1,6 +1,6 @@
 //! The seat and the holder's name that a scanner shows for a ticket.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 
 use api_types::gate::Holder;
 use base::Context;
@@ -8,7 +8,7 @@ use base::halls::Places;
 use base::people::profile::Profile;
 use catalogue::EventRecord;
 use ledger::seats::Ticket;
-use ledger::{BuyerId, OrderId, ShardId};
+use ledger::{BuyerId, OrderId};
 use sale::orders::answers::StoredAnswers;
 use sale::orders::answers::stored::answers_of;
 
@@ -47,37 +47,10 @@ pub(super) fn mark_if_test(context: &Context, order: Option<OrderId>, holder: &m
         }) == Ok(true)
     };
     if order.is_some_and(is_test) {
-        mark_as_test(holder);
-    }
-}
-
-fn mark_as_test(holder: &mut Holder) {
-    holder.ticket_type = Some(match &holder.ticket_type {
-        Some(name) => format!("{TEST_TICKET}, {name}"),
-        None => TEST_TICKET.to_owned(),
-    });
-}
-
-/// [`mark_if_test`] for all tickets of an event, with one read per shard.
-#[derive(Default)]
-pub(super) struct TestOrders {
-    by_home: HashMap<ShardId, HashSet<OrderId>>,
-}
-
-impl TestOrders {
-    pub fn mark(&mut self, context: &Context, order: Option<OrderId>, holder: &mut Holder) {
-        let Some(order) = order else {
-            return;
-        };
-        let tests = self.by_home.entry(order.home()).or_insert_with(|| {
-            let read = context.read(order.home(), |ledger, _| {
-                ledger.test_orders().map(|it| it.id).collect::<HashSet<_>>()
-            });
-            read.unwrap_or_default()
+        holder.ticket_type = Some(match &holder.ticket_type {
+            Some(name) => format!("{TEST_TICKET}, {name}"),
+            None => TEST_TICKET.to_owned(),
         });
-        if tests.contains(&order) {
-            mark_as_test(holder);
-        }
     }
 }
 

@@ -23,7 +23,7 @@ use ring::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 use serde_json::{Value, json};
 
 use super::door::{Door, DoorNames, shards};
-use super::holder::TestOrders;
+use super::holder::mark_if_test;
 use super::known_tickets::{EventCopy, KnownTicket, Opener, catch_up_for_types, shared_list};
 use super::list_cache::{TicketList, TicketLists};
 use super::terms::{NO_SECTION, Terms, is_donation};
@@ -121,7 +121,6 @@ fn make(context: &Context, places: &Places<'_>, mut copy: EventCopy) -> Result<T
     let mut rows = Rows::default();
     let terms = Terms::of(record);
     let mut untyped = None;
-    let mut test_orders = TestOrders::default();
     for known in copy.tickets() {
         if known.is_untyped(record) {
             untyped = Some(known.id);
@@ -132,7 +131,7 @@ fn make(context: &Context, places: &Places<'_>, mut copy: EventCopy) -> Result<T
         let Some(mut opened) = opener.open(&known)? else {
             continue;
         };
-        test_orders.mark(context, known.order(), &mut opened.holder);
+        mark_if_test(context, known.order(), &mut opened.holder);
         let forms = opened.forms;
         // The codes of other systems can be running numbers, also long ones, and each guess would decrypt a name.
         opened.holder.name = opened.holder.name.filter(|_| forms.is_some());
