@@ -9,10 +9,10 @@ use std::collections::BTreeMap;
 use api_types::problem::Problem;
 use base::Context;
 use bytes::Bytes;
+use ledger::BuyerId;
 use ledger::mail::MailReason;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::{BuyerId, TicketId};
 use locale::format::fill;
 use mail::{Message, NoMessage, Queued};
 
@@ -22,7 +22,7 @@ use super::latest_return::LatestReturn;
 use super::letter::Opening;
 use super::refund::MailMoney;
 use super::{order_mail, passed_on};
-use crate::orders::held_tickets::{held_tickets, holder_and_revision};
+use crate::orders::held_tickets::{held_tickets, holder_and_revision, ticket_at};
 use crate::orders::recipient::corrected_recipient;
 use crate::texts::HeadlineTexts;
 use crate::tickets::words::Words;
@@ -33,11 +33,6 @@ pub enum HolderNews {
     Changed(MailReason),
     /// The holder's tickets at these positions in the order are no longer valid.
     Lost(Vec<u8>),
-}
-
-pub(crate) fn ticket_at(order: &Order, place: u8) -> Option<TicketId> {
-    let (leg, at) = order.seat_at(place)?;
-    order.leg_tickets(leg).get(usize::from(at)).copied()
 }
 
 /// The holder of the ticket at position `place` of an order; `None` if the ticket is void.

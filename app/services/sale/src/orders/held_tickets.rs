@@ -14,6 +14,12 @@ use ledger::{BuyerId, TicketId, Timestamp};
 use super::find::{FoundOrder, find_with_event, is_customer, unknown as unknown_order};
 use super::own_sale::may_hand_out;
 
+/// The ticket at position `place` of an order, also if it is void; `None` until that seat is sold.
+pub fn ticket_at(order: &Order, place: u8) -> Option<TicketId> {
+    let (leg, at) = order.seat_at(place)?;
+    order.leg_tickets(leg).get(usize::from(at)).copied()
+}
+
 /// Returns the current holder of a ticket and the revision of its ticket code. Both come from a single read, so that
 /// the new code after a transfer is never shown to the previous holder.
 ///

@@ -14,10 +14,9 @@ use ledger::scan::Movement;
 use ledger::{BuyerId, TicketId};
 use people::address::Address;
 
-use super::held_tickets::holder_and_revision;
+use super::held_tickets::{holder_and_revision, ticket_at};
 use super::recipient::{FirstValid, sealed_mail_to, stored_mail_to};
 use super::reservation::is_by_clerk;
-use crate::mails::holders::ticket_at;
 
 pub type TicketsByHolder = BTreeMap<BuyerId, Vec<TicketId>>;
 

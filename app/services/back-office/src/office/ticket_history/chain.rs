@@ -14,6 +14,7 @@ use ledger::outcome::LegSeats;
 use ledger::scan::Movement;
 use ledger::seats::TicketState;
 use ledger::{LegKey, SeatNo, SectionNo, TicketId, Timestamp};
+use sale::orders::held_tickets::ticket_at;
 use sale::tickets::show::FoundTicket;
 
 use super::entry::Entries;
@@ -176,11 +177,6 @@ impl TicketChain {
         }
         Ok(())
     }
-}
-
-fn ticket_at(order: &Order, place: u8) -> Option<TicketId> {
-    let (leg, ordinal) = order.seat_at(place)?;
-    order.leg_tickets(leg).get(usize::from(ordinal)).copied()
 }
 
 fn seat(order: &Order, place: u8) -> Option<Place> {
