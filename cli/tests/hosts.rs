@@ -9,7 +9,7 @@ use test_programs::{debian, python, skip};
 
 use crate::support::USHER;
 
-const LINTERS: &str = "ruff==0.14.0 mypy==1.18.2";
+const LINTERS: &str = "ruff==0.17.9 mypy==2.5.0";
 
 /// Programs and their Debian packages.
 const PROGRAMS: [(&str, &str); 8] = [

@@ -150,7 +150,7 @@ async fn the_document_describes_every_answer_to_organizers() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn generated_clients_buy_a_ticket() {
     let generator = install(|| {
-        let package = "openapi-python-client==0.29.1 ruff==0.14.0";
+        let package = "openapi-python-client==0.29.1 ruff==0.17.9";
         test_programs::python("openapi-python-client", package)
     });
     let compiler = install(|| {
