@@ -399,7 +399,8 @@ async fn settle(
         if why == REFUND_PAUSES {
             within = REFUND_PAUSES_WITHIN;
         }
-        look_at_waiting_orders(world).await;
+        let is_late = elapsed() > started + SETTLE_WITHIN / 2 && !world.accounts.has_reports_under_way();
+        look_at_waiting_orders(world, is_late).await;
     }
     violations.push(stuck(&format!("a healed cluster did not settle: {why}")));
     None
@@ -408,8 +409,9 @@ async fn settle(
 const REFUND_PAUSES: &str = "a refund pauses";
 
 /// Buyers who have closed their bank's page look at their order again, and organizers end unfinished refunds. Otherwise
-/// a run without webhooks would last until the deadline of these payments.
-async fn look_at_waiting_orders(world: &World) {
+/// a run without webhooks would last until the deadline of these payments. With `is_late`, no further webhook is
+/// expected.
+async fn look_at_waiting_orders(world: &World, is_late: bool) {
     let mut members = world.members().into_iter();
     let Some(running) = members.find_map(|node| world.running_node(node)) else {
         return;
@@ -419,7 +421,10 @@ async fn look_at_waiting_orders(world: &World) {
         let waiting: Vec<Command> = ledger.read(|ledger, _, _| {
             let waits = |order: &&Order| order.phase() == OrderPhase::AwaitingBuyer;
             let orders = ledger.orders().into_iter().filter(waits);
-            let refunds = unfinished_refunds::commands(ledger);
+            let mut refunds = unfinished_refunds::commands(ledger);
+            if is_late {
+                refunds.extend(unfinished_refunds::after_a_day(ledger));
+            }
             providers::report_reversals_again(world, ledger);
             let resume = |order: &Order| Command::ResumePayment {
                 order: order.id,

@@ -3,7 +3,10 @@
 use ledger::command::PayOut;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::payments::{RecordSuspension, Suspension, SuspensionCause};
+use ledger::payments::{
+    AttemptKey, ClaimTry, PaymentDue, PaymentKind, PaymentStep, RecordRefunds, RecordSuspension, RefundError,
+    RefundStatus, ReportedRefund, Suspension, SuspensionCause,
+};
 use ledger::{BuyerId, Command, Ledger, Money, OrderId};
 
 const CLERK: BuyerId = BuyerId(1);
@@ -22,6 +25,39 @@ pub fn commands(ledger: &Ledger) -> Vec<Command> {
         .filter(|(_, it)| it.cause == SuspensionCause::BankDebit);
     let releases = debits.map(|(order, suspension)| release(order, suspension));
     releases.chain(paused.map(refund_again)).chain(payouts).collect()
+}
+
+/// What the payment worker records after a day for the claims that wait behind a crossed call: they become debts. The
+/// wait lasts that long if the call never reached Adyen, or if its webhook does not name it (ADR 0152).
+pub fn after_a_day(ledger: &Ledger) -> Vec<Command> {
+    let waits = |order, step, attempt| {
+        let is_claim = step == PaymentStep::Refund && PaymentKind::of(attempt) != PaymentKind::Unclaimed;
+        is_claim && ledger.crossed_call(order).is_some()
+    };
+    let waiting = ledger.payments_due_of(usize::MAX, waits);
+    waiting.iter().map(|due| give_up(ledger, due)).collect()
+}
+
+fn give_up(ledger: &Ledger, due: &PaymentDue) -> Command {
+    let (order, attempt, failures) = (due.order, due.attempt, due.failures);
+    let sent = ledger.refund_of_claim(AttemptKey { order, attempt });
+    let refund = ReportedRefund {
+        call: Some(ClaimTry { attempt, failures }),
+        request: Some(due.request),
+        failure: Some(RefundError {
+            reason: "no result for days".to_owned(),
+            is_final: true,
+        }),
+        ..ReportedRefund::new("", sent.map_or(Money::ZERO, |_| due.amount), RefundStatus::Unknown)
+    };
+    Command::RecordRefunds(Box::new(RecordRefunds {
+        order,
+        payment: due.reference.clone(),
+        refunds: vec![refund],
+        is_complete: false,
+        may_void: false,
+        carried: Vec::new(),
+    }))
 }
 
 fn release(order: OrderId, suspension: &Suspension) -> Command {
